@@ -102,7 +102,8 @@ final class DoctorCommand implements Subcommand, Aliased {
         } else if (config != null && !Files.isDirectory(config)) {
             throw new UsageError("--config needs a directory, and " + config + " is not one.");
         }
-        // bin/paddock applies the same rule. A mistyped file name must not be mistaken for a host name.
+        // The argument is a connect string only if it has a colon and is not a file, so that a mistyped file name is
+        // not used as a host name. bin/paddock applies the same rule.
         if (target != null && target.getPath().contains(":") && !target.isAbsolute() && !target.exists()) {
             server.setValue(
                     spec.positionalParameters().get(0).originalStringValues().get(0));

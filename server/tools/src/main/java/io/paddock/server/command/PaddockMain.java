@@ -67,7 +67,10 @@ public final class PaddockMain {
 
     private static final int HELP_COLUMNS = 100;
 
-    /** Matches invalid command lines that exit with 2. The other usage errors of these commands exit with 1, like ZooKeeper's scripts. */
+    /**
+     * Matches the invalid {@code purge} and {@code init} command lines that exit with code 2. All other usage errors of these two commands
+     * exit with code 1, as in ZooKeeper's scripts.
+     */
     private static final String ALWAYS_USAGE =
             "purge( [^-].*)?|(purge|init).* (-s|--server|--user|--auth-file|--client-configuration) .*";
 
@@ -78,7 +81,10 @@ public final class PaddockMain {
             scope = ScopeType.INHERIT)
     boolean help;
 
-    /** The script consumes this option to choose the environment files. It is declared here only for help and completion. */
+    /**
+     * The {@code bin/paddock} script consumes this option to choose the environment files. It is declared here only for help and
+     * completion.
+     */
     @Option(
             names = "--config",
             paramLabel = "DIR",
@@ -92,7 +98,8 @@ public final class PaddockMain {
     private PaddockMain() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        // The offset lets the script distinguish a command's exit code from that of a JVM that failed to start.
+        // The offset lets the script distinguish a command's exit code from the exit code of a JVM that failed to
+        // start.
         System.exit(Integer.getInteger("paddock.exitCodeOffset", 0) + run(Terminal.ofProcess(), arguments));
     }
 
@@ -138,37 +145,38 @@ public final class PaddockMain {
         if (isHelpCommand) {
             args.add("--" + args.remove(0));
         }
-        CommandLine named = parser();
+        CommandLine command = parser();
         Aliased alias = Aliased.script(terminal).isEmpty()
                 ? null
-                : nearest(Aliased.class, named.getSubcommands().get(args.get(0)));
+                : nearest(Aliased.class, command.getSubcommands().get(args.get(0)));
         ParameterException problem;
         try {
             List<CommandLine> path =
-                    named.parseArgs(args.toArray(String[]::new)).asCommandLineList();
-            named = path.get(path.size() - 1);
+                    command.parseArgs(args.toArray(String[]::new)).asCommandLineList();
+            command = path.get(path.size() - 1);
             if (path.get(0).isVersionHelpRequested()) {
                 terminal.println(Version.summary());
                 return Exit.OK;
             } else if ((isHelpCommand || alias != null)
-                    && !named.getUnmatchedArguments().isEmpty()) {
-                throw new UnmatchedArgumentException(named, named.getUnmatchedArguments()); // Ignored with --help.
+                    && !command.getUnmatchedArguments().isEmpty()) {
+                throw new UnmatchedArgumentException(
+                        command, command.getUnmatchedArguments()); // picocli ignores these with --help.
             }
             boolean wantsHelp = path.stream().anyMatch(CommandLine::isUsageHelpRequested);
-            Subcommand subcommand = named.getSubcommands().isEmpty() ? nearest(Subcommand.class, named) : null;
+            Subcommand subcommand = command.getSubcommands().isEmpty() ? nearest(Subcommand.class, command) : null;
             if (!wantsHelp && subcommand != null) {
                 return subcommand.run(terminal);
             } else if (alias == null) {
-                Help.of(named).forEach(wantsHelp ? terminal::println : terminal::note);
+                Help.of(command).forEach(wantsHelp ? terminal::println : terminal::note);
                 return wantsHelp ? Exit.OK : Exit.USAGE;
             } else if (wantsHelp) {
                 return alias.scriptHelp(terminal);
             }
-            problem = new ParameterException(named, "A command is missing.");
+            problem = new ParameterException(command, "A command is missing.");
         } catch (ParameterException e) {
             problem = e;
         } catch (UsageError e) {
-            problem = new ParameterException(named, e.getMessage());
+            problem = new ParameterException(command, e.getMessage());
         }
         return alias == null
                 ? usageError(terminal, problem, String.join(" ", args))

@@ -1,6 +1,7 @@
 /**
- * {@code bin/paddock}, the one command for operators. {@link io.paddock.server.command.PaddockMain} lists the subcommands.
+ * {@code bin/paddock}, the command-line tool for operators. {@link io.paddock.server.command.PaddockMain} lists the subcommands.
  *
- * <p>Subcommands print through {@code terminal} and reach servers through {@code servers}. Each runs on the main thread of its own process.
+ * <p>Subcommands print through the {@code terminal} package, and connect to servers through the {@code servers} package. Each subcommand
+ * runs on the main thread of its own process.
  */
 package io.paddock.server.command;

@@ -32,7 +32,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code paddock access}. Used once, by the main thread. */
+/**
+ * {@code paddock access}: shows the requests that the servers' access policy has refused, or would refuse if it were enforced. With
+ * {@code --draft}, it prints a policy that has grants for the observed requests (see {@link Draft}). With {@code --explain}, it shows why
+ * one request is allowed or refused. Used once, by the main thread.
+ */
 @Command(name = "access", header = "Show what the access policy refuses, or draft a policy")
 public final class AccessCommand implements Subcommand {
     @Option(names = "--draft", description = "Print the policy with grants for the observed requests.")
@@ -44,6 +48,7 @@ public final class AccessCommand implements Subcommand {
     @Option(names = "--ignore", paramLabel = "ID", description = "Leave this identity out of the draft.")
     List<String> ignored = new ArrayList<>();
 
+    /** The values of {@code --explain}: an action, a path and the client's identities. */
     @Option(
             names = "--explain",
             arity = "3..*",
@@ -59,13 +64,13 @@ public final class AccessCommand implements Subcommand {
     boolean json;
 
     private final Map<String, Map<String, Object>> responses = new LinkedHashMap<>();
-    /** Unlike warnings, these do not change the exit code. */
+    /** Informational messages. Unlike warnings, they do not change the exit code. */
     private final List<String> notes = new ArrayList<>();
 
     private final List<String> warnings = new ArrayList<>();
     /**
-     * Warnings about a draft that is still usable. They leave the exit code at 0, as scripts expect; a later report checks the installed
-     * policy.
+     * Warnings about a draft that is still usable. They leave the exit code at 0, as scripts expect. The operator can check the installed
+     * policy later by running this command without {@code --draft}.
      */
     private final List<String> advice = new ArrayList<>();
 
@@ -80,36 +85,37 @@ public final class AccessCommand implements Subcommand {
             Messages.withoutRepeats(warnings).forEach(terminal::note);
             throw new IOException("No server has reported on an access policy. See docs/security/secure-ensemble.md.");
         }
-        all(response -> response.list("warnings", String.class))
+        fromAllResponses(response -> response.list("warnings", String.class))
                 .distinct()
                 .forEach(warning -> notes.add("Check the access policy, " + warning + "."));
         List<Row> rows = rows("clients");
-        KnownZnodes znodes = new KnownZnodes(all(Response::znodes).toList());
+        KnownZnodes znodes = new KnownZnodes(fromAllResponses(Response::znodes).toList());
         if (!draft) {
             warnings.addAll(znodes.unreliableParents(
-                    all(Response::effectiveGrants).distinct().toList()));
+                    fromAllResponses(Response::effectiveGrants).distinct().toList()));
         }
         if (draft) {
             printDraft(terminal, applications, rows, znodes);
         } else if (json) {
-            // Scripts treat every path in this output as a refused request.
+            // Omit the grants and znodes, because scripts treat every path in this output as a refused request.
             responses.values().forEach(fields -> fields.keySet().removeAll(Set.of("grants", "znodes")));
             terminal.json(new TreeMap<>(Map.of("servers", responses, "warnings", warnings)));
             notes.clear(); // The JSON already has these notes.
         } else if (question.isEmpty()) {
             printRefusals(terminal, rows);
         } else {
-            each().forEach(response -> printDecision(terminal, response));
+            allResponses().forEach(response -> printDecision(terminal, response));
         }
-        // A successful draft stays a valid policy if standard error ends up in the same file, as with "ssh -t".
+        // Print notes as comments, so that the draft is still a valid policy if standard error goes to the same file,
+        // as with "ssh -t".
         String prefix = draft ? "# " : "";
         notes.forEach(note -> terminal.note(prefix + "Note: " + note));
         Messages.withoutRepeats(warnings).forEach(terminal::warn);
         advice.forEach(warning -> terminal.note(prefix + "Warning: " + warning));
         // Ignore refused watch restores, because clients may restore watches before they authenticate. A watch that
         // still has no grant later is reported under another action.
-        boolean refuses = !draft && rows.stream().anyMatch(row -> !Applications.onlyRestoresWatches(row));
-        return refuses || anyReports("allowed", false) || !warnings.isEmpty() ? Exit.WARNING : Exit.OK;
+        boolean hasRefusals = !draft && rows.stream().anyMatch(row -> !Applications.onlyRestoresWatches(row));
+        return hasRefusals || anyReports("allowed", false) || !warnings.isEmpty() ? Exit.WARNING : Exit.OK;
     }
 
     private void queryServers(Members members) throws InterruptedException {
@@ -140,24 +146,25 @@ public final class AccessCommand implements Subcommand {
         return responses.values().stream().anyMatch(response -> value.equals(response.get(field)));
     }
 
-    private Stream<Response> each() {
+    private Stream<Response> allResponses() {
         return responses.entrySet().stream().map(entry -> new Response(entry.getKey(), entry.getValue()));
     }
 
-    private <T> Stream<T> all(Function<Response, List<T>> part) {
-        return each().map(part).flatMap(List::stream);
+    private <T> Stream<T> fromAllResponses(Function<Response, List<T>> part) {
+        return allResponses().map(part).flatMap(List::stream);
     }
 
     private List<Row> rows(String table) {
         Map<String, Row> merged = new TreeMap<>();
-        all(response -> response.rows(table))
+        fromAllResponses(response -> response.rows(table))
                 .forEach(
                         row -> merged.merge(row.identities() + "\0" + row.path() + "\0" + row.below(), row, Row::plus));
         return List.copyOf(merged.values());
     }
 
+    /** Returns the identities of the clients whose startup a server has observed. */
     private Set<List<String>> started() {
-        return all(response -> response.clients("started")).collect(Collectors.toSet());
+        return fromAllResponses(response -> response.clients("started")).collect(Collectors.toSet());
     }
 
     private void noteClients(String text, Stream<List<String>> clients) {
@@ -178,20 +185,22 @@ public final class AccessCommand implements Subcommand {
 
     private void printDraft(Terminal terminal, Applications applications, List<Row> rows, KnownZnodes znodes)
             throws IOException {
-        if (each().anyMatch(
+        if (allResponses()
+                .anyMatch(
                         response -> response.isEnforced() && response.audited().isEmpty())) {
             throw new IOException("A server enforces its policy, so a draft would grant what it has refused."
                     + " To draft another application, add a line such as \"audit ip:10.0.0.5\" to the policy.");
         }
-        Response base = each().max(Comparator.comparing(Response::isEnforced).thenComparing(Response::hasDetails))
+        Response base = allResponses()
+                .max(Comparator.comparing(Response::isEnforced).thenComparing(Response::hasDetails))
                 .orElseThrow();
-        // The servers still have the observations of earlier audits, including requests that the operator did not
-        // grant.
+        // If the policy is enforced, draft only the clients that its audit lines name. The servers still have the
+        // requests that they observed earlier, including requests that the operator decided not to grant.
         List<Application> audited = applications.of(rows.stream()
                 .filter(row -> !base.isEnforced()
                         || base.audited().stream().anyMatch(identity -> Grant.appliesTo(identity, row.identities())))
                 .toList());
-        for (Response response : each().toList()) {
+        for (Response response : allResponses().toList()) {
             Duration time = response.observed();
             notes.add(response.server() + " has observed for " + time.toHours() + " h " + time.toMinutesPart() + " min "
                     + time.toSecondsPart() + " s, since " + response.since() + "."
@@ -199,7 +208,8 @@ public final class AccessCommand implements Subcommand {
         }
         noteMissedStarts(Stream.concat(
                 audited.stream().flatMap(app -> app.clients().stream()),
-                all(response -> response.clients("connected")).filter(client -> !applications.ignores(client))));
+                fromAllResponses(response -> response.clients("connected"))
+                        .filter(client -> !applications.ignores(client))));
         Draft policy = new Draft(audited, CurrentPolicy.of(base, advice), znodes, started());
         terminal.rawOut()
                 .writeBytes(policy.text(notes, warnings, advice).getBytes(UTF_8)); // A policy is UTF-8 in every locale.
@@ -209,8 +219,9 @@ public final class AccessCommand implements Subcommand {
     }
 
     private void printRefusals(Terminal terminal, List<Row> rows) {
-        each().forEach(response -> terminal.println(response.server() + ": mode " + response.text("mode") + ", policy "
-                + response.text("fingerprint") + " since " + response.since()));
+        allResponses()
+                .forEach(response -> terminal.println(response.server() + ": mode " + response.text("mode")
+                        + ", policy " + response.text("fingerprint") + " since " + response.since()));
         Table table = new Table("CLIENT", "REFUSALS", "ACTIONS", "PATH").alignRight("REFUSALS");
         for (Row row : rows) {
             List<String> actions = row.actions().stream().map(Action::text).toList();
@@ -226,8 +237,8 @@ public final class AccessCommand implements Subcommand {
         noteClients("Under enforcement, mntr omits the metrics that name znodes", filtered(Action.LIST_PATHS));
         noteClients(
                 "An audit line leaves these clients unrestricted",
-                all(Response::audited).map(List::of));
-        noteMissedStarts(all(response -> response.clients("connected")));
+                fromAllResponses(Response::audited).map(List::of));
+        noteMissedStarts(fromAllResponses(response -> response.clients("connected")));
     }
 
     private Stream<List<String>> filtered(Action action) {

@@ -15,7 +15,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Groups clients into applications: by the user's {@code NAME=ID} values, or else by their most specific identity. */
+/**
+ * Groups the clients that the servers have observed into applications, for {@link Draft}. A client is represented by the list of its
+ * identities. Clients are grouped as {@code --app} specifies, or else by their most specific identity.
+ *
+ * @param named the {@code NAME=ID} values of {@code --app}
+ * @param ignored the identities given with {@code --ignore}
+ */
 record Applications(List<String> named, List<String> ignored) {
     /**
      * @param grantees the identities that receive the application's grants
@@ -25,8 +31,8 @@ record Applications(List<String> named, List<String> ignored) {
 
     private static final AccessRules SCHEMES = new AccessRules(AuthOptions.DEFAULT);
     /**
-     * Identity patterns, most specific first. Several applications may share a host's certificate, and any client can claim a digest user's
-     * name.
+     * Identity patterns, most specific first. Certificates rank low, because several applications may share a host's certificate. Digest
+     * users rank low, because any client can claim a user name.
      */
     private static final List<String> PREFERRED =
             List.of("sasl:.+", "(?!ip:|digest:|x509:)[^:]+:.+", "x509:.+", "digest:.*", "ip:.+");
@@ -47,8 +53,9 @@ record Applications(List<String> named, List<String> ignored) {
             List<List<String>> authenticated = clients.keySet().stream()
                     .filter(other -> other.size() > seen.size() && other.containsAll(seen))
                     .toList();
-            boolean isEarly = authenticated.size() == 1 && own.stream().allMatch(Applications::onlyRestoresWatches);
-            List<String> client = isEarly ? authenticated.get(0) : seen;
+            boolean isBeforeAuthentication =
+                    authenticated.size() == 1 && own.stream().allMatch(Applications::onlyRestoresWatches);
+            List<String> client = isBeforeAuthentication ? authenticated.get(0) : seen;
             if (!ignores(client)) {
                 String[] label = nameAndGrantee(client);
                 Application app = byName.computeIfAbsent(
@@ -58,7 +65,7 @@ record Applications(List<String> named, List<String> ignored) {
                 app.rows.addAll(own);
             }
         });
-        for (String app : named) { // A standby host may have sent nothing yet.
+        for (String app : named) { // Include standby hosts, which may have sent no request yet.
             String[] label = app.split("=", 2);
             Stream.ofNullable(byName.get(label[0])).forEach(observed -> observed.grantees.add(label[1]));
         }
@@ -69,7 +76,10 @@ record Applications(List<String> named, List<String> ignored) {
         return ignored.stream().anyMatch(identity -> matches(identity, client));
     }
 
-    /** The servers do not reveal password hashes, so a digest user's grants go to its IP address. */
+    /**
+     * Returns the name of the client's application, and the identity that receives the grants. The servers do not reveal password hashes,
+     * so a digest user's grants go to its IP address.
+     */
     private String[] nameAndGrantee(List<String> client) {
         List<String> ranked = PREFERRED.stream()
                 .flatMap(pattern -> client.stream().filter(identity -> identity.matches("(?s)" + pattern)))

@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The policy that a draft extends. {@code lines} omits the final {@code end} line. */
+/** The installed access policy, to which a {@link Draft} adds grants. {@code lines} omits the final {@code end} line. */
 record CurrentPolicy(List<String> lines, List<Grant> grants) {
     /**
-     * Reads the lines from this host's policy file if it has the same policy, because a server omits hashes and comments, which may hold
-     * secrets.
+     * Reads the lines from this host's policy file if that file has the same policy as the server. Otherwise rebuilds them from the
+     * response. The file is preferred because the response omits password hashes and comments, which may hold secrets.
      */
     static CurrentPolicy of(Response response, List<String> warnings) throws IOException {
         Optional<List<String>> local = localLines(response);

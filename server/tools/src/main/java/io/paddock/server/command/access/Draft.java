@@ -20,14 +20,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds grants for the observed requests to a policy. The new grants never overlap those of another application. If only one application
- * uses a subtree, it is granted the prefix that covers its requests, widened to ancestors that contain nothing else. Every other grant is
- * commented out for the operator to review. Used once, by one thread.
+ * Drafts an access policy for {@code paddock access --draft}: extends the current policy with grants for the requests that the servers have
+ * observed. Used once, by one thread.
+ *
+ * <p>The new grants of one application never overlap the grants of another application. If only one application uses a subtree, it gets a
+ * grant for the common path prefix of its requests. That prefix is widened to its parent as long as the parent has no other child. Every
+ * other grant is commented out for the operator to review.
  */
 final class Draft {
     /**
-     * An observed use of a path. {@code needed} is false if the path is an ancestor of the application's other paths, and the policy allows
-     * the use there.
+     * An observed use of a path.
+     *
+     * @param below true if the requests were for descendants of the path, whose names the servers did not record
+     * @param needed false if the use needs no grant of its own. The policy allows some actions on the ancestors of a granted path.
      */
     private record Use(Path path, boolean below, int permissions, boolean needed, boolean readsAcl) {
         boolean changes() {
@@ -35,12 +40,14 @@ final class Draft {
         }
     }
 
-    private static final Set<Action> TOLERATED =
+    /** The actions that need no grant of their own on an ancestor of the application's other paths. */
+    private static final Set<Action> ALLOWED_ON_ANCESTORS =
             Set.of(Action.EXISTS, Action.WATCH, Action.RESTORE_WATCH, Action.CREATE, Action.DELETE);
+
     private static final Path RESERVED = Path.of("/zookeeper");
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\v\\x{fffd}]");
     private static final String REMARKS = "# Remarks of paddock access --draft";
-    /** The owner of a current grant that belongs to no observed application. No application has this name. */
+    /** The application name for an existing grant that matches no observed application. No real application has this name. */
     private static final String UNOBSERVED = "";
 
     private final List<Application> applications;
@@ -49,7 +56,7 @@ final class Draft {
     private final Set<List<String>> started;
     /** The applications that use a path or its descendants. */
     private final Map<Path, Set<String>> users = new HashMap<>();
-    /** The applications that use descendants of a path whose names the servers did not record. */
+    /** The applications that use unknown descendants of a path. The servers record only a limited number of paths. */
     private final Map<Path, Set<String>> usersBelow = new HashMap<>();
 
     private final List<String> lines = new ArrayList<>();
@@ -75,16 +82,20 @@ final class Draft {
             for (Use use : uses(app)) {
                 // A znode belongs to its writer, even if others read it.
                 if (use.changes() || (use.needed && (use.below || !changed.contains(use.path)))) {
-                    lineage(use.path).forEach(path -> at(users, path).add(app.name()));
+                    ancestorsAndSelf(use.path)
+                            .forEach(path -> applicationsAt(users, path).add(app.name()));
                 }
                 if (use.below) {
-                    at(usersBelow, use.path).add(app.name());
+                    applicationsAt(usersBelow, use.path).add(app.name());
                 }
             }
         }
     }
 
-    /** Reserves a subtree that the current policy lets an application change, even if that application is idle or already under enforcement. */
+    /**
+     * Marks a subtree as used if the current policy grants more than read access to it. This keeps other applications out of the subtree,
+     * even if the servers have observed no request of the grant's application.
+     */
     private void reserve(Grant grant) {
         if (grant.permissions() == Acl.READ) {
             return;
@@ -96,8 +107,9 @@ final class Draft {
                 .map(Application::name)
                 .toList();
         List<String> owners = observed.isEmpty() ? List.of(UNOBSERVED) : observed;
-        lineage(grant.prefix()).forEach(path -> at(users, path).addAll(owners));
-        at(usersBelow, grant.prefix()).addAll(owners);
+        ancestorsAndSelf(grant.prefix())
+                .forEach(path -> applicationsAt(users, path).addAll(owners));
+        applicationsAt(usersBelow, grant.prefix()).addAll(owners);
     }
 
     /** Returns the drafted policy. Adds the draft's notes, warnings and advice to the lists, and includes all their entries as comments. */
@@ -130,7 +142,7 @@ final class Draft {
                 .collect(Collectors.joining("\n", "", "\nend\n"));
     }
 
-    /** Omits the remarks of an earlier draft, which are out of date. */
+    /** Returns the lines of the current policy, without the outdated notes and warnings of an earlier draft. */
     private List<String> keptLines() {
         List<String> kept = new ArrayList<>();
         boolean isRemark = false;
@@ -153,7 +165,7 @@ final class Draft {
             if (subtree != null) {
                 bySubtree.computeIfAbsent(subtree, first -> new ArrayList<>()).add(use);
             } else if (use.needed) {
-                Path top = lineage(use.path).stream()
+                Path top = ancestorsAndSelf(use.path).stream()
                         .filter(shared::containsKey)
                         .findFirst()
                         .orElse(use.path);
@@ -186,7 +198,7 @@ final class Draft {
         }
         int permissions = permissionsOf(uses) | Acl.READ;
         if (permissions != Acl.READ) {
-            // Hadoop's elector, for example, checks and repairs the ACLs of its znodes at every later start.
+            // Hadoop's elector, for example, checks and repairs the ACLs of its znodes whenever it restarts.
             boolean maySetAcls = !started.containsAll(app.clients())
                     || uses.stream().anyMatch(Use::readsAcl)
                     || znodes.anyAtOrBelow(prefix, znode -> !znode.openAcl());
@@ -205,7 +217,7 @@ final class Draft {
         }
     }
 
-    /** Returns null if no use needs a grant. */
+    /** Returns the longest path whose grant would cover all these uses, or null if none of them needs a grant. */
     private static Path commonPrefix(Path subtree, List<Use> uses) {
         Path prefix = null;
         for (Use use : uses) {
@@ -227,7 +239,7 @@ final class Draft {
         return uses.stream().mapToInt(Use::permissions).reduce(0, (a, b) -> a | b);
     }
 
-    private void addGrant(Application app, Path prefix, int permissions, List<Use> uses, String objection) {
+    private void addGrant(Application app, Path prefix, int permissions, List<Use> uses, String reasonToCommentOut) {
         // Curator's caches re-create the container that they read if it has been deleted.
         boolean readsContainer = uses.stream().anyMatch(use -> use.needed && znodes.is(use.path, Lifetime.CONTAINER));
         for (String grantee : app.grantees()) {
@@ -235,7 +247,7 @@ final class Draft {
                 continue;
             }
             Grant grant = new Grant(prefix, grantee, permissions | (readsContainer ? Acl.CREATE : 0));
-            String reason = objection;
+            String reason = reasonToCommentOut;
             if (UNPRINTABLE.matcher(grant.line()).find() || prefix.toString().endsWith("*")) {
                 reason = "a name has an unprintable character (?) or ends with *";
             } else if (RESERVED.isPrefixOf(prefix) && grant.permissions() != Acl.READ) {
@@ -279,26 +291,27 @@ final class Draft {
 
     /** Returns the root of the largest subtree that contains the path and that no other application uses, or null. */
     private Path ownSubtree(String app, Path path) {
-        return lineage(path).stream()
-                .takeWhile(each -> Set.of(app).containsAll(at(usersBelow, each)))
+        return ancestorsAndSelf(path).stream()
+                .takeWhile(each -> Set.of(app).containsAll(applicationsAt(usersBelow, each)))
                 .filter(each -> Set.of(app).equals(users.get(each)))
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Skips requests with an invalid path, which fail under any policy. */
+    /** Returns the application's uses of paths. Skips requests with an invalid path, which fail under any policy. */
     private static List<Use> uses(Application app) {
         List<Row> rows =
                 app.rows().stream().filter(row -> Path.of(row.path()).isValid()).toList();
         Set<Path> ancestors = new HashSet<>(Set.of(Path.ROOT));
         for (Row row : rows) {
             Path path = Path.of(row.path());
-            ancestors.addAll(lineage(row.below() || path.isRoot() ? path : path.parent()));
+            ancestors.addAll(ancestorsAndSelf(row.below() || path.isRoot() ? path : path.parent()));
         }
         List<Use> uses = new ArrayList<>();
         for (Row row : rows) {
             Path path = Path.of(row.path());
-            boolean needed = row.below() || !ancestors.contains(path) || !TOLERATED.containsAll(row.actions());
+            boolean needed =
+                    row.below() || !ancestors.contains(path) || !ALLOWED_ON_ANCESTORS.containsAll(row.actions());
             int permissions =
                     row.actions().stream().mapToInt(Action::leastGrant).reduce(0, (a, b) -> a | b);
             uses.add(new Use(
@@ -308,7 +321,7 @@ final class Draft {
     }
 
     /** Returns the path's ancestors from the top, without the root, and then the path. */
-    private static List<Path> lineage(Path path) {
+    private static List<Path> ancestorsAndSelf(Path path) {
         List<Path> all = new ArrayList<>();
         for (Path each = path; !each.isRoot(); each = each.parent()) {
             all.add(0, each);
@@ -316,7 +329,7 @@ final class Draft {
         return all;
     }
 
-    private static Set<String> at(Map<Path, Set<String>> names, Path path) {
+    private static Set<String> applicationsAt(Map<Path, Set<String>> names, Path path) {
         return names.computeIfAbsent(path, first -> new TreeSet<>());
     }
 }

@@ -4,7 +4,10 @@ import io.paddock.common.Path;
 import io.paddock.server.policy.PolicyParser;
 import java.util.List;
 
-/** A grant of the current policy or of a draft. A digest identity has {@code x} in place of its hash. */
+/**
+ * One {@code grant} line of an access policy. It gives an identity permissions on the subtree at {@code prefix}. A digest identity has
+ * {@code x} in place of its password hash.
+ */
 record Grant(Path prefix, String identity, int permissions) {
     boolean has(int permission) {
         return (permissions & permission) != 0;
@@ -15,8 +18,8 @@ record Grant(Path prefix, String identity, int permissions) {
     }
 
     /**
-     * Returns true if a policy's identity matches the client. Like {@code --explain}, this assumes that a digest user has the right
-     * password.
+     * Returns true if an identity from the policy matches the client, which is given as the list of its identities. Like {@code --explain},
+     * this assumes that a digest user has the right password.
      */
     static boolean appliesTo(String identity, List<String> client) {
         return identity.equals("world:anyone")

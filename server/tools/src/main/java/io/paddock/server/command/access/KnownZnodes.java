@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The servers' facts about the znodes at used or granted paths, and about their ancestors. Immutable. */
+/**
+ * The state of the znodes that are relevant to an access policy, as the servers have reported it. It includes the paths that clients use,
+ * the granted paths, and their ancestors. Immutable.
+ */
 final class KnownZnodes {
     private final Map<Path, ZnodeFacts> byPath = new HashMap<>();
     private final Map<Path, List<ZnodeFacts>> byParent = new HashMap<>();
@@ -46,8 +49,9 @@ final class KnownZnodes {
     }
 
     /**
-     * Returns a warning with a remedy for each parent of a granted path that is missing or may be deleted automatically. An application can
-     * create its granted path only while the parent exists. A parent that remains also keeps the containers above it from being deleted.
+     * Checks the parent of each granted path, because an application can create its granted path only while the parent exists. Returns a
+     * warning with a remedy for each parent that is missing, or that is a container and may be deleted automatically. Containers further up
+     * need no check, because they are not empty while the parent exists.
      */
     List<String> unreliableParents(List<Grant> grants) {
         Map<Path, List<Grant>> byPrefix = grants.stream().collect(Collectors.groupingBy(Grant::prefix));
@@ -60,7 +64,8 @@ final class KnownZnodes {
             for (Path each = parent; is(each, Lifetime.MISSING); each = each.parent()) {
                 warnings.put(
                         each,
-                        each + " does not exist, and the applications below it may not create it. " + create(each));
+                        each + " does not exist, and the applications below it may not create it. "
+                                + createAdvice(each));
             }
             if (is(parent, Lifetime.CONTAINER)
                     && children(parent).stream().noneMatch(child -> isPermanent(child, byPrefix))) {
@@ -70,7 +75,7 @@ final class KnownZnodes {
                 warnings.put(
                         parent,
                         parent + " vanishes when it is empty, and the applications below it may not create it again. "
-                                + (hasMembers ? "Grant them that path." : create(parent.child(ZnodeFacts.KEEP))));
+                                + (hasMembers ? "Grant them that path." : createAdvice(parent.child(ZnodeFacts.KEEP))));
             }
         }
         return List.copyOf(warnings.values());
@@ -92,8 +97,11 @@ final class KnownZnodes {
                 && byPrefix.getOrDefault(child.path(), List.of()).stream().noneMatch(grant -> grant.has(Acl.DELETE));
     }
 
-    /** Quotes the path, because a client chose it and the operator will paste the command into a shell. */
-    private static String create(Path path) {
+    /**
+     * Returns advice with the command that creates the znode. Quotes the path, because a client chose it and the operator will paste the
+     * command into a shell.
+     */
+    private static String createAdvice(Path path) {
         String text = path.toString();
         return "Run as the super user: bin/paddock shell create "
                 + (text.matches("[\\w/.-]+") ? text : "'" + text.replace("'", "'\\''") + "'");

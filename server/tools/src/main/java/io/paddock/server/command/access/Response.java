@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** One server's response to the admin command {@code access}. A list that an earlier release does not send is empty. */
+/**
+ * One server's response to the admin command {@code access}. Earlier Paddock releases do not send all fields; a missing list is treated as
+ * empty.
+ */
 record Response(String server, Map<String, Object> fields) {
     String text(String name) {
         return String.valueOf(fields.get(name));
@@ -25,7 +28,7 @@ record Response(String server, Map<String, Object> fields) {
         return text("mode").equals("enforce");
     }
 
-    /** Returns false for an earlier release, which reports no grants, znodes or client starts. */
+    /** Returns false for an earlier release, which reports neither grants nor znodes, nor which clients it has seen starting. */
     boolean hasDetails() {
         return fields.containsKey("znodes");
     }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One of the three servers.
+ * One of the three local servers of {@code paddock demo}.
  *
  * @param home holds its configuration, its data and its log
  */
@@ -55,7 +55,7 @@ record DemoServer(int id, Path home) {
         return setting(Keys.CLIENT_PORT);
     }
 
-    /** Returns a dash if the configuration lacks the port, as those of earlier releases do. */
+    /** Returns the URL, or a dash if the port is not configured. Earlier releases did not write these ports to zoo.cfg. */
     String url(Key port, String path) {
         return setting(port).isEmpty() ? "-" : "http://127.0.0.1:" + setting(port) + path;
     }
@@ -73,7 +73,8 @@ record DemoServer(int id, Path home) {
         ProcessBuilder builder = new ProcessBuilder(script, "--config", home.toString(), action, "zoo.cfg");
         ServerProcess.restoreEnvironment(builder.environment());
         builder.environment().put("ZOO_LOG_DIR", home.toString());
-        // Running the demo must not disable the installation's built-in defaults.
+        // The script normally records that it has run with a zoo.cfg, and then refuses to run with the built-in
+        // defaults. The demo must not have that effect.
         builder.environment().put("PADDOCK_SKIP_CONFIG_RECORD", "true");
         builder.redirectOutput(Redirect.INHERIT).redirectError(Redirect.DISCARD);
         return builder.start().waitFor() == 0;

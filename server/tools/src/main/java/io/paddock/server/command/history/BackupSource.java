@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A folder of backups, or one backup. A page comes from one backup, and the next page continues in the backup before it.
+ * Reads the transaction history from a folder of backups, or from one backup. Results are returned in pages, newest first. Each page comes
+ * from one backup. When a backup is exhausted, the next page continues in the next older backup.
  *
  * @param backups newest first; not empty
  */
@@ -78,7 +79,7 @@ record BackupSource(Path folder, List<BackupFiles> backups, Progress progress) i
     private HistoryPage.Oldest oldest(HistoryQuery query) throws IOException {
         HistoryPage.Oldest oldest = null;
         for (int i = backups.size() - 1; i >= 0 && oldest == null; i--) {
-            // A page before the first zxid reads no records.
+            // Search before zxid 0, which finds the start of the log without scanning its transactions.
             oldest = filesOf(backups.get(i))
                     .search(query.continueAt(new Position(0, 0)))
                     .oldest();

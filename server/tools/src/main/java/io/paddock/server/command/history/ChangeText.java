@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Prints changes as text: one line for each transaction, followed by the znodes that it changed. Used by the main thread. */
+/**
+ * Prints the text output of {@code paddock history}: one line for each transaction, followed by the znodes that it changed. Used by the
+ * main thread.
+ */
 final class ChangeText {
 
     /** A format that {@code --since} also accepts. */
@@ -60,14 +63,14 @@ final class ChangeText {
     }
 
     private static String heading(Map<String, Object> change) {
-        List<String> words = new ArrayList<>(List.of(time(change.get("time")), "zxid " + change.get("zxid")));
-        words.add(change.get("session") == null ? "by the server" : "session " + change.get("session"));
+        List<String> parts = new ArrayList<>(List.of(time(change.get("time")), "zxid " + change.get("zxid")));
+        parts.add(change.get("session") == null ? "by the server" : "session " + change.get("session"));
         if (change.get("client") instanceof Map<?, ?> client) {
             if (client.get("address") != null) {
-                words.add("from " + client.get("address"));
+                parts.add("from " + client.get("address"));
             }
             if (client.get("identities") instanceof List<?> identities && !identities.isEmpty()) {
-                words.add("as " + join(identities));
+                parts.add("as " + join(identities));
             }
         }
         String cause = switch (String.valueOf(change.get("cause"))) {
@@ -81,12 +84,12 @@ final class ChangeText {
             default -> null;
         };
         if (cause != null) {
-            words.add("(" + cause + ")");
+            parts.add("(" + cause + ")");
         }
         if (Boolean.FALSE.equals(change.get("confirmed"))) {
-            words.add("(unconfirmed)");
+            parts.add("(unconfirmed)");
         }
-        return String.join("  ", words);
+        return String.join("  ", parts);
     }
 
     private static String details(Map<String, Object> change) {

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The files of a server or of one backup.
+ * Reads the transaction history from the snapshots and logs of a server or of one backup.
  *
- * @param committedZxid {@link HistorySource#UNKNOWN} for a server's files
+ * @param committedZxid the last zxid that is known to be committed; {@link HistorySource#UNKNOWN} for a server's files
  */
 record DirectorySource(DataDirs directories, long committedZxid, Progress progress) implements Source {
 
@@ -49,10 +49,10 @@ record DirectorySource(DataDirs directories, long committedZxid, Progress progre
     }
 
     /**
-     * Exports a subtree from these files, with the highest sequence numbers and versions found anywhere in {@code history}.
+     * Exports a subtree from these files. Its sequence counters and versions are raised to the highest values found anywhere in
+     * {@code history}, so that they do not repeat after a restore.
      *
-     * @param gapAfter the zxid after which transactions are missing between the parts of {@code history}, or
-     *     {@link HighestNumbers#NO_GAP}
+     * @param gapAfter the zxid after which transactions are missing between the parts of {@code history}, or {@link HighestNumbers#NO_GAP}
      */
     void export(Path path, long beforeZxid, List<DirectorySource> history, long gapAfter, OutputStream out)
             throws IOException {

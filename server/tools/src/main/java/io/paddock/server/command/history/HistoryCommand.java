@@ -23,7 +23,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code paddock history}: prints the changes of a subtree, one page at a time. Used by the main thread. */
+/**
+ * {@code paddock history}: prints the changes to a subtree from the transaction logs. It fetches and prints the changes in pages. Used by
+ * the main thread.
+ */
 @Command(name = "history", header = "Show who changed a znode or a subtree, and how")
 public final class HistoryCommand implements Subcommand {
 
@@ -68,16 +71,16 @@ public final class HistoryCommand implements Subcommand {
 
     @Override
     public Exit run(Terminal terminal) throws IOException, InterruptedException {
-        long wanted = limit();
+        long maxChanges = limit();
         Map<String, String> parameters = parameters();
         Source source = files.open(servers, terminal);
-        boolean asksServers = files.dataDir() == null || servers.isNamed();
-        SessionClients clients = new SessionClients(files.dataDir(), asksServers ? servers.members(terminal) : null);
+        boolean queriesServers = files.dataDir() == null || servers.isNamed();
+        SessionClients clients = new SessionClients(files.dataDir(), queriesServers ? servers.members(terminal) : null);
         Consumer<Map<String, Object>> print = json ? terminal::json : new ChangeText(terminal)::print;
         SearchSummary summary = new SearchSummary();
-        DeleteSeries series = new DeleteSeries(wanted);
+        DeleteSeries series = new DeleteSeries(maxChanges);
         do {
-            parameters.put("limit", Long.toString(Math.min(HistoryQuery.LIMIT_MAX, wanted - summary.changes())));
+            parameters.put("limit", Long.toString(Math.min(HistoryQuery.LIMIT_MAX, maxChanges - summary.changes())));
             parameters.putAll(deletes ? DeleteSeries.PARAMETERS : Map.of());
             Map<String, Object> page = source.page(parameters);
             if (!deletes) {
@@ -92,7 +95,7 @@ public final class HistoryCommand implements Subcommand {
                 terminal.note("Searching the logs before " + summary.next() + " ...");
             }
             terminal.flush();
-        } while (summary.next() != null && (deletes || summary.changes() < wanted));
+        } while (summary.next() != null && (deletes || summary.changes() < maxChanges));
         if (deletes) {
             Map<String, Object> page = series.finish();
             clients.addTo(page);
@@ -104,7 +107,7 @@ public final class HistoryCommand implements Subcommand {
         } else {
             summary.print(
                     terminal,
-                    asksServers
+                    queriesServers
                             ? clients.failures()
                             : List.of("Add --server to look up the clients of other servers."));
         }

@@ -126,7 +126,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
     /** Throws if the parent is missing. Otherwise the preview would list znodes that cannot be created. */
     private static void requireParent(Client client, Path target) throws IOException, InterruptedException {
         String parent = target.isRoot() ? "/" : target.parent().toString();
-        client.blocking().await(client.sync(parent)); // This server may not have applied the wrong change yet.
+        client.blocking().await(client.sync(parent)); // This server may lag behind the leader.
         if (client.blocking().await(client.exists(parent)).isEmpty()) {
             throw new IOException("The parent " + parent + " does not exist. Restore or create it first.");
         }
@@ -177,7 +177,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
         }
     }
 
-    /** Prints the import's reasons for refusing znodes to the terminal. */
+    /** Forwards the import's messages to the terminal. They explain why a znode could not be restored. */
     private record Warnings(Terminal terminal) implements Sink {
 
         @Override

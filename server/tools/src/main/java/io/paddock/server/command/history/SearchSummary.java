@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects the coverage of a search from its pages: how far back the logs reach, and what may be missing. Used by the
- * main thread.
+ * Builds the summary that {@code paddock history} prints after the changes. From the result pages, it collects how far back the logs reach
+ * and which transactions may be missing. Used by the main thread.
  */
 final class SearchSummary {
 
@@ -74,10 +74,10 @@ final class SearchSummary {
     }
 
     void print(Terminal terminal, Collection<String> journalFailures) {
-        String reach = oldest instanceof Map<?, ?> first
+        String coverage = oldest instanceof Map<?, ?> first
                 ? "The logs go back to " + ChangeText.time(first.get("time")) + ", zxid " + first.get("zxid") + "."
                 : "There is no transaction log.";
-        terminal.note(changes + (changes == 1 ? " change" : " changes") + order + reach);
+        terminal.note(changes + (changes == 1 ? " change" : " changes") + order + coverage);
         if (next != null) {
             terminal.note("There may be older changes. Add --limit all, or --before " + next + ".");
             terminal.note("Among many locks, --skip-routine shortens the list, and --deletes finds a mass delete.");

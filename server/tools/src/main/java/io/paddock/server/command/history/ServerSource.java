@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A running server, which searches its own files. */
+/** Reads the transaction history from a running server, which searches its own snapshots and logs. */
 record ServerSource(AdminClient admin) implements Source {
 
     @Override
@@ -25,7 +25,7 @@ record ServerSource(AdminClient admin) implements Source {
                 return false;
             });
         } catch (AdminClient.NoRoute e) {
-            throw outOfReach(e);
+            throw withDirAdvice(e);
         } catch (IOException e) {
             // Release 1.0.0 reports an unsupported parameter only in the message text.
             if (StatusParser.lacksParameter(e.getMessage(), "routine")) {
@@ -50,12 +50,12 @@ record ServerSource(AdminClient admin) implements Source {
                 return true;
             });
         } catch (AdminClient.NoRoute e) {
-            throw outOfReach(e);
+            throw withDirAdvice(e);
         }
     }
 
     /** Adds the advice to use {@code --dir}, which needs neither a running server nor credentials. */
-    static IOException outOfReach(IOException cause) {
+    static IOException withDirAdvice(IOException cause) {
         return new IOException(
                 Messages.join(List.of(
                         String.valueOf(cause.getMessage()),

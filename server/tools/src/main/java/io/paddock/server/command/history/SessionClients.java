@@ -20,7 +20,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Looks up the address and the identities of the sessions on a page, in a directory's journal and on all servers. Used by the main thread. */
+/**
+ * Adds the client's address and identities to each change on a result page of {@code paddock history}. The transaction log has only session
+ * IDs, so the clients are looked up in the session journals, in which servers record their sessions. This class reads the journal in a data
+ * directory, the journals of all running servers, or both. Used by the main thread.
+ */
 final class SessionClients {
 
     private static final int RESPONSE_BYTES_MAX = 32 << 20;

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A source of snapshots and logs: a running server, a data directory or backups. */
+/**
+ * The place from which {@code paddock history} and {@code paddock restore-subtree} read snapshots and logs: a running server, a data
+ * directory or a folder of backups.
+ */
 interface Source {
 
-    /** Returns one page of changes. The parameters and the returned fields are those of the AdminServer's {@code history} command. */
+    /** Returns one page of changes. The parameters and the returned fields are the same as for the AdminServer's {@code history} command. */
     Map<String, Object> page(Map<String, String> parameters) throws IOException;
 
     /** Writes a subtree as it was before a zxid, in the format of the shell's {@code export}. */

@@ -34,7 +34,7 @@ final class SourceOptions {
             try {
                 return new ServerSource(search.findAdmin());
             } catch (IOException e) {
-                throw ServerSource.outOfReach(e);
+                throw ServerSource.withDirAdvice(e);
             }
         }
         Path snapshots = filesIn(directory);
@@ -52,7 +52,7 @@ final class SourceOptions {
         return new DirectorySource(new DataDirs(snapshots, logs), HistorySource.UNKNOWN, terminal.progress());
     }
 
-    /** Returns the directory that may have a session journal, or null. */
+    /** Returns the data directory, in which the server may have recorded its sessions in a journal. Null without {@code --dir}. */
     Path dataDir() {
         return directory != null && directory.endsWith(FILES) ? directory.resolve("..") : directory;
     }

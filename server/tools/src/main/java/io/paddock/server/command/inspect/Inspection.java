@@ -16,7 +16,8 @@ import java.util.List;
  * @param lastTimeMs the time of the last transaction; 0 if unknown
  * @param epochs an epoch is -1 if its file is missing or unreadable
  * @param files oldest first
- * @param quarantines the folders into which the server has moved quarantined files
+ * @param quarantines the inspections of the quarantine folders, into which the server has moved files that it found corrupt or inconsistent
+ *     with the ensemble
  */
 record Inspection(
         String name,
@@ -53,7 +54,7 @@ record Inspection(
      */
     record DataFile(String name, long bytes, long firstZxid, long lastZxid, long transactions, String state) {}
 
-    /** The severity is {@link Exit#OK} for a note. */
+    /** A problem or a note for the report. A note has the severity {@link Exit#OK}. */
     record Finding(Exit severity, String text) {}
 
     /** @param absent the directory that does not exist */

@@ -41,7 +41,7 @@ import java.util.TreeSet;
  */
 final class Inspector {
 
-    /** The server's default limit. A longer record is accepted if it is intact. */
+    /** The server's default size limit for a log record. A longer record is accepted if it is intact. */
     private static final long RECORD_BYTES_MAX = 2 << 20;
 
     private static final String NOT_CHECKED = "not checked";
@@ -57,7 +57,10 @@ final class Inspector {
 
     private SnapshotReader.Facts baseFacts;
 
-    /** The newest unusable snapshot whose name proves that the server had applied its zxid; may be null. */
+    /**
+     * The newest snapshot that was skipped as unusable; may be null. Its name shows a zxid that the server had applied, so transactions are
+     * missing if the other files end earlier. See {@link SnapshotFile#provesItsZxid}.
+     */
     private SnapshotFile skipped;
 
     private long lastZxid = -1;
@@ -81,7 +84,7 @@ final class Inspector {
             followLog(logs);
             checkLogs(logs);
         }
-        checkStrays(isEmpty);
+        checkRenamedCopies(isEmpty);
         Epochs epochs = epochs();
         State state = hasCritical() ? State.CORRUPT : isEmpty ? State.EMPTY : State.USABLE;
         Quarantine quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
@@ -142,7 +145,7 @@ final class Inspector {
         }
     }
 
-    /** Finds the end of the history. */
+    /** Reads the log after the snapshot to find the last transaction, and reports any gap or corruption. */
     private void followLog(List<LogFile> logs) throws IOException {
         String logDirHint = directories.logs().equals(directories.snapshots())
                 ? " If this is a dataLogDir, name the dataDir, and pass this directory with --log-dir."
@@ -263,7 +266,7 @@ final class Inspector {
     }
 
     /** Reports renamed copies of data files. A server refuses to start with an empty database if such copies exist. */
-    private void checkStrays(boolean isEmpty) throws IOException {
+    private void checkRenamedCopies(boolean isEmpty) throws IOException {
         List<String> strays = new ArrayList<>(SnapshotFile.strays(disk, directories.snapshots()));
         strays.addAll(LogFile.strays(disk, directories.logs()));
         if (!strays.isEmpty()) {
@@ -286,8 +289,9 @@ final class Inspector {
     }
 
     /**
-     * Pairs the quarantine folders of both directories by name. The numbers match unless an operator has removed a folder of an earlier
-     * quarantine.
+     * Inspects the {@code quarantine-N} folders, into which the server has moved data that it cannot trust. A folder in the snapshot
+     * directory is paired with the folder of the same name in the log directory. The names match unless an operator has removed a folder of
+     * an earlier quarantine.
      */
     private List<Inspection> quarantines() throws IOException {
         TreeSet<String> names = new TreeSet<>();

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The result of comparing several servers' directories to find the newest data.
+ * The result of comparing several servers' directories to find the newest data. After a loss of quorum, the server with that data is the
+ * best <em>survivor</em>: the server on which to run {@code paddock recover}.
  *
  * @param newest the usable directories with the highest epoch and zxid; empty if none is usable
- * @param newerButUnusable corrupt or quarantined directories that contain later transactions
+ * @param newerButUnusable corrupt or quarantined directories that contain later transactions than {@code newest}
  */
 record Survivor(List<Inspection> newest, List<Inspection> newerButUnusable, List<Inspection> missing) {
 

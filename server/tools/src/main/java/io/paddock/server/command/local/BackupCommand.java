@@ -117,7 +117,7 @@ public final class BackupCommand implements Subcommand, Aliased {
         ConfigQuery values = config.values();
         Server address = config.clientAddress();
         terminal.rawErr().print(config.values().portSearch());
-        long askedAtMs = System.currentTimeMillis();
+        long queriedAtMs = System.currentTimeMillis();
         Status status = status(address, values.isSecure(), take.clientConfiguration);
         if (status.mode() == Mode.READ_ONLY) {
             terminal.error("the server on port " + address.port() + " is read-only because it has no quorum.");
@@ -126,9 +126,9 @@ public final class BackupCommand implements Subcommand, Aliased {
         } else if (status.isServing() && status.zxid() != ServerStatus.UNKNOWN) {
             // A member can be behind the quorum for syncLimit ticks before it stops serving.
             long lagMs = positive(values.value(Keys.SYNC_LIMIT), 5) * positive(values.value(Keys.TICK_TIME), 3000);
-            return new Committed(status.zxid(), askedAtMs - (status.mode() == Mode.STANDALONE ? 0 : lagMs));
+            return new Committed(status.zxid(), queriedAtMs - (status.mode() == Mode.STANDALONE ? 0 : lagMs));
         } else if (!values.isMember()) {
-            return new Committed(Long.MAX_VALUE, askedAtMs);
+            return new Committed(Long.MAX_VALUE, queriedAtMs);
         } else if (values.isSecure() && (status.outcome().isAboutTls() || status.outcome() == Outcome.FAILED)) {
             terminal.error("cannot query the server on TLS port " + address.port() + ": " + status.problem());
             terminal.note("This command reads the zookeeper.ssl.* properties of its trust store and key store from"

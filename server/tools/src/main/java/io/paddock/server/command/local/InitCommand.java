@@ -60,7 +60,8 @@ public final class InitCommand implements Subcommand, Aliased {
         if (force) {
             ServerProcess server = ServerProcess.of(config, terminal.environment());
             Optional<ProcessHandle> running = server.find();
-            // Let a server without data and without a PID file keep running: in a container it cannot be stopped first.
+            // Look for a server without a PID file only if there is data to lose. A server without data may keep
+            // running, because in a container it cannot be stopped before this command runs.
             if (running.isEmpty() && (has(data.snapshots(), "snapshot\\.[1-9a-f].*") || has(data.logs(), "log\\..*"))) {
                 running = server.lockHolder();
             }
@@ -87,7 +88,7 @@ public final class InitCommand implements Subcommand, Aliased {
         List<Path> obsolete = new ArrayList<>();
         Path marker = dataDir.resolve("initialize");
         byte[] id = (myid + "\n").getBytes(StandardCharsets.US_ASCII);
-        // The target of a symbolic link may belong to another server.
+        // Delete a symbolic link instead of writing through it, because its target may belong to another server.
         if (myid.isEmpty() || !Files.isRegularFile(myidFile, LinkOption.NOFOLLOW_LINKS)) {
             collect(myidFile, obsolete);
         } else {

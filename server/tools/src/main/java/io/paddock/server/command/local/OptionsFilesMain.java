@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a probe with the system properties from the server's {@code @argfiles} and {@code -XX:VMOptionsFile} files. The probe's JVM must not
- * read those files itself, because their other flags may allocate a server-sized heap or bind the server's ports.
+ * Runs the main class of a tool that queries the server, such as the status check of {@code zkServer.sh}. It first sets the system
+ * properties from the server's {@code @argfiles} and {@code -XX:VMOptionsFile} files. The tool's JVM must not read those files itself,
+ * because their other flags may allocate a server-sized heap or bind the server's ports.
  */
 public final class OptionsFilesMain {
 
@@ -25,7 +26,7 @@ public final class OptionsFilesMain {
                 properties.put(parts[0], parts.length == 2 ? parts[1] : "");
             }
         }
-        properties.forEach(System.getProperties()::putIfAbsent); // CLIENT_JVMFLAGS may name the client's own stores.
+        properties.forEach(System.getProperties()::putIfAbsent); // CLIENT_JVMFLAGS takes precedence.
         Object rest = Arrays.copyOfRange(arguments, 1, arguments.length);
         Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, rest);
     }

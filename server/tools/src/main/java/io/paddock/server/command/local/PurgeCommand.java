@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Purges the directories of the local server, which may be running. */
+/** {@code paddock purge} and {@code zkCleanup.sh}: deletes old snapshots and logs of the local server, which may be running. */
 @Command(name = "purge", header = "Delete old snapshots and transaction logs", exitCodeOnInvalidInput = 1)
 public final class PurgeCommand implements Subcommand, Aliased {
 
@@ -93,14 +93,20 @@ public final class PurgeCommand implements Subcommand, Aliased {
         return purge.run(args.toArray(String[]::new)) == 0 ? Exit.OK : Exit.FAILED;
     }
 
-    /** ZooKeeper's script does not quote its arguments, so it accepts {@code "-n 5"} and drops an empty argument. */
+    /**
+     * Splits an argument at white space. ZooKeeper's script does not quote its arguments, so it accepts {@code "-n 5"} and drops an empty
+     * argument.
+     */
     private static Stream<String> split(String argument) {
         return !argument.isEmpty() && new File(argument).isDirectory()
                 ? Stream.of(argument)
                 : Arrays.stream(argument.split("[ \t\n]")).filter(part -> !part.isEmpty());
     }
 
-    /** If ZooKeeper's script finds no {@code dataLogDir}, it passes only one directory. Its first argument then names the snapshot directory. */
+    /**
+     * Returns true if the first argument may name the snapshot directory. That is the case if zoo.cfg has no {@code dataLogDir}, because
+     * ZooKeeper's script then passes only one directory to {@code PurgeTxnLog}.
+     */
     private static boolean takesDirectory(ServerProcess server) {
         Path file = server.config().file();
         return file == null

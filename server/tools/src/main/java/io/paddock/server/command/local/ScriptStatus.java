@@ -21,18 +21,18 @@ public record ScriptStatus(ServerStatus server, String srvr, String peer, String
 
     public static ScriptStatus ask(ConfigQuery config) {
         try {
-            String srvr = StatusParser.withoutUnsafeAdvice(ask(config, "srvr").stripTrailing());
+            String srvr = StatusParser.withoutUnsafeAdvice(send(config, "srvr").stripTrailing());
             ServerStatus status = StatusParser.srvr(srvr);
             boolean hasDetails = status.isServing() && status.isPaddock();
-            String peer = hasDetails && status.mode() != Mode.STANDALONE ? askOptional(config, "peer") : "";
-            String used = hasDetails ? askOptional(config, "used") : "";
+            String peer = hasDetails && status.mode() != Mode.STANDALONE ? sendOptional(config, "peer") : "";
+            String used = hasDetails ? sendOptional(config, "used") : "";
             return new ScriptStatus(status.withPeer(StatusParser.peer(peer)), srvr, peer, used, null);
         } catch (IOException e) {
             return new ScriptStatus(ServerStatus.NONE, "", "", "", e);
         }
     }
 
-    private static String ask(ConfigQuery config, String command) throws IOException {
+    private static String send(ConfigQuery config, String command) throws IOException {
         int port = config.port().matches("\\+?[0-9]{1,9}") ? Integer.parseInt(config.port()) : 0;
         if (port < 1 || port > PORT_MAX) {
             throw new IOException(config.port() + " is not a port: expected a number from 1 to " + PORT_MAX + ".");
@@ -43,9 +43,9 @@ public record ScriptStatus(ServerStatus server, String srvr, String peer, String
     }
 
     /** Returns an empty string on failure. Earlier Paddock releases may not support the command, and then send nothing. */
-    private static String askOptional(ConfigQuery config, String command) {
+    private static String sendOptional(ConfigQuery config, String command) {
         try {
-            return ask(config, command);
+            return send(config, command);
         } catch (IOException e) {
             return ""; // The mode is known, so the command still succeeds.
         }

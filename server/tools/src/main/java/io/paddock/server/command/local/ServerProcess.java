@@ -19,14 +19,14 @@ import java.util.stream.Stream;
  * Finds and stops the process of a server on this machine. Process IDs are reused, especially after a reboot, so a process matches only if
  * its command line names this server's configuration or data.
  *
- * @param defaultData the data directory of the built-in defaults
+ * @param defaultData the data directory to use if there is no zoo.cfg
  * @param chosenPidFile the value of {@code ZOOPIDFILE}; may be empty
  */
 public record ServerProcess(LocalConfig config, Path defaultData, String chosenPidFile) {
 
     private static final long POLL_MS = 20;
 
-    /** Returns the server that {@code bin/paddock} has chosen. */
+    /** Returns the server whose configuration file {@code bin/paddock} has selected. */
     public static ServerProcess of(Terminal terminal) throws IOException {
         return of(LocalConfig.read(terminal.environment()), terminal.environment());
     }

@@ -17,8 +17,10 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /**
- * The part of {@code zkServer.sh} that finds, stops and queries a server. Prints the {@link ScriptValues} {@code intro} and {@code result} for
- * standard output, {@code details} for standard error, and {@code succeeded}. Used by the main thread.
+ * The part of {@code zkServer.sh} that finds, stops and queries a server. Used by the main thread.
+ *
+ * <p>It returns four variables to the script through {@link ScriptValues}. The script prints {@code intro} and {@code result} to standard
+ * output, and {@code details} to standard error. {@code succeeded} says whether the action succeeded.
  */
 public final class ServerScript {
 
@@ -101,10 +103,11 @@ public final class ServerScript {
 
     private boolean stop(ServerProcess server, boolean isDefault, String wait)
             throws IOException, InterruptedException {
-        // The server may have been started before there was a configuration.
-        ServerProcess first = new ServerProcess(LocalConfig.read(""), server.defaultData(), "");
-        boolean isFirst = isDefault && Files.notExists(server.pidFile()) && Files.exists(first.pidFile());
-        result = (isFirst ? first : server).stop(waitLimit(wait), details::add);
+        // The server may have been started with the built-in defaults, before zoo.cfg was created.
+        ServerProcess defaultServer = new ServerProcess(LocalConfig.read(""), server.defaultData(), "");
+        boolean runsWithDefaults =
+                isDefault && Files.notExists(server.pidFile()) && Files.exists(defaultServer.pidFile());
+        result = (runsWithDefaults ? defaultServer : server).stop(waitLimit(wait), details::add);
         return true;
     }
 

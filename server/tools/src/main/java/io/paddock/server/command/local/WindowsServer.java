@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts and stops a server without bash, and prints the results of {@code zkServer.sh}. Windows has no SIGTERM, so a stop ends the process at
- * once. Used by the main thread.
+ * Starts and stops a server on Windows, and prints the same results as {@code zkServer.sh}. Windows has no SIGTERM, so stopping a server
+ * kills its process immediately. Used by the main thread.
  */
 public final class WindowsServer {
 
@@ -109,7 +109,10 @@ public final class WindowsServer {
         return process;
     }
 
-    /** Waits uninterruptibly, because the rollback of a join needs to know whether the server started. */
+    /**
+     * Waits for the start, and ignores interrupts. An interrupted {@code paddock member join} must know whether the server started, in
+     * order to undo its changes.
+     */
     private boolean awaitStart(Process process, Path report, Path errors) throws IOException {
         long limitS =
                 ServerScript.waitLimit(settings.variable("ZOO_START_WAIT")).toSeconds();

@@ -59,7 +59,7 @@ public record WindowsSettings(Map<String, String> environment) {
                 .toList();
     }
 
-    /** Sets no default heap size. The JVM chooses one, as with ZooKeeper's {@code zkServer.cmd}. */
+    /** Returns the server's JVM flags. There is no default heap size: the JVM chooses one, as with ZooKeeper's {@code zkServer.cmd}. */
     List<String> serverFlags() {
         List<String> flags = new ArrayList<>();
         flags("ZK_SERVER_HEAP").forEach(megabytes -> flags.add("-Xmx" + megabytes + "m"));
@@ -102,13 +102,16 @@ public record WindowsSettings(Map<String, String> environment) {
         }
     }
 
-    /** Throws if a server with the built-in defaults would replace a configured server, whose clients would then see an empty tree. */
+    /**
+     * Throws if there is no zoo.cfg although this installation has run with a configuration before. The server would start with the
+     * built-in defaults and another data directory, so its clients would see an empty tree.
+     */
     public void checkDefaults() throws IOException {
         if (!variable("PADDOCK_CONFIG").isEmpty()) {
             return;
         }
         for (String config : recorded()) {
-            if (replacesDefaults(config)) {
+            if (conflictsWithDefaults(config)) {
                 throw refusal("this installation has been set up with " + config);
             }
         }
@@ -118,10 +121,10 @@ public record WindowsSettings(Map<String, String> environment) {
     }
 
     /**
-     * Returns false only if the defaults already have data, and the configuration describes an independent standalone server on another
-     * port.
+     * Returns true if the built-in defaults must not be used because of this recorded configuration. They may be used only if the default
+     * data directory already has data, and the configuration describes an independent standalone server on another port.
      */
-    private boolean replacesDefaults(String config) throws IOException {
+    private boolean conflictsWithDefaults(String config) throws IOException {
         if (!Files.isDirectory(installed("data/version-2")) || !new File(config).isFile()) {
             return true;
         }

@@ -3,15 +3,18 @@ package io.paddock.server.command.member;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Interrupts the thread that created it when a timer expires, a signal arrives or a process exits. Thread-safe. */
+/**
+ * Aborts a command when a timer expires, a signal arrives or a process exits. It does so by interrupting the thread that created this
+ * object. Thread-safe.
+ */
 final class Abort {
 
     private final Thread owner = Thread.currentThread();
     private String reason;
-    private boolean ended;
+    private boolean disabled;
 
     synchronized void now(String message) {
-        if (!ended) {
+        if (!disabled) {
             reason = message;
             owner.interrupt();
         }
@@ -27,7 +30,7 @@ final class Abort {
 
     /** Clears the owner's interrupt flag and ignores later aborts. Returns the reason for an earlier abort, or null. */
     synchronized String end() {
-        ended = true;
+        disabled = true;
         Thread.interrupted();
         return reason;
     }

@@ -30,12 +30,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Writes the files of a new server, starts it as an unlisted observer, and makes it a member once it has the data. Owned by the main
- * thread, which also rolls back the join after a failure or a signal. A shutdown hook keeps the JVM alive until the rollback is done.
+ * {@code paddock member join}: adds this server to a running ensemble. It writes the server's files, and starts the server as an observer
+ * that is not yet in the member list. Once the server has synchronized with the leader, a reconfiguration makes it a member. Owned by the
+ * main thread, which also rolls back the join after a failure or a signal. A shutdown hook keeps the JVM alive until the rollback is done.
  *
- * <p>With TLS or SASL, members send data only to hosts in their member list. The join therefore adds a <em>placeholder</em>: an observer on
- * the new host that never runs. The placeholder's ID differs from the new server's, because a listed observer does not acknowledge
- * proposals and so could not become the second voter.
+ * <p>With TLS or SASL, members send data only to hosts in their member list. The join therefore first adds a <em>placeholder</em> to that
+ * list: an entry for an observer on the new host, which never runs. The placeholder has a different ID than the new server. If the new
+ * server itself were listed as an observer, it would not acknowledge proposals, and so could not become the second voter of an ensemble.
  */
 @Command(name = "join", header = "Start this server, and add it to an ensemble", exitCodeOnInvalidInput = 1)
 final class Join extends MemberStep {
@@ -71,7 +72,10 @@ final class Join extends MemberStep {
     private boolean foundRunning;
     private boolean started;
 
-    /** Null while the server may be a voter: stopping a voter can cost the quorum, and deleting its data can lose acknowledged writes. */
+    /**
+     * Undoes the join; null while the server may be a voter. Stopping a voter can cost the ensemble its quorum, and deleting its data can
+     * lose acknowledged writes.
+     */
     private JoinRollback rollback;
 
     @Override
@@ -156,9 +160,9 @@ final class Join extends MemberStep {
 
     /** Writes the server's files, but only after all checks have shown that the server may join. */
     private void prepare(MemberSession session) throws IOException, InterruptedException {
-        String why = session.whyNotServed();
-        if (why != null) {
-            throw new IOException("cannot connect to " + servers + ": " + why);
+        String failure = session.connectionFailure();
+        if (failure != null) {
+            throw new IOException("cannot connect to " + servers + ": " + failure);
         }
         List<AuthId> before = session.retrying(BlockingClient::whoAmI);
         credentials.authenticate(session);
@@ -176,7 +180,7 @@ final class Join extends MemberStep {
         MemberCredentials.requireReconfigPermission(session);
         requirePolicyIfEnforced();
         requireSessionSecretIfUsed();
-        Path data = file.dataOfAnother();
+        Path data = file.existingDataDirectory();
         if (data != null && !file.knows(members)) {
             throw new IOException(
                     data + " already holds data, and this server's configuration does not name this ensemble."
@@ -186,7 +190,7 @@ final class Join extends MemberStep {
         Peer former = members.peer(id);
         self = file.withClients(
                 new Peer(id, place.addresses(ConnectString.parse(servers).servers()), false, null), former);
-        boolean isListed = MemberLines.isSamePlace(former, self);
+        boolean isListed = MemberLines.hasSameAddress(former, self);
         file.check(id);
         if (former != null) {
             move(former, entryFor(id, false, members), session);
@@ -196,20 +200,23 @@ final class Join extends MemberStep {
                 .filter(peer -> peer.sid() != id && !leftoverPlaceholders.contains(peer.sid()))
                 .toList();
         rollback = isListed ? null : new JoinRollback(file);
-        // Members resend the election messages that they queued for a lost server, which carry an old configuration.
-        // This version is high enough to ignore those, and low enough for the server to adopt the current
-        // configuration.
+        // If this server replaces a lost server, the members send it the election messages that they had queued. Those
+        // messages carry an old configuration. Write the current version minus 1. It is high enough for the server to
+        // ignore those messages, and low enough for the server to adopt the current configuration.
         file.write(self, others, session.members().version() - 1, superUser);
         for (String key : superUser.keySet()) {
             server.print("Added " + key + " to the configuration, for the user of this join");
         }
-        if (file.provesItsHost() && !isListed && leftoverPlaceholders.isEmpty()) {
+        if (file.authenticatesToMembers() && !isListed && leftoverPlaceholders.isEmpty()) {
             session.change(List.of(entryFor(freePlaceholder(members, id), false, members)), List.of());
         }
         server.print("Server " + id + " joins " + others.stream().map(Peer::sid).toList());
     }
 
-    /** Each server checks only its own clients, so one server without a policy would expose the whole tree. */
+    /**
+     * Throws if the ensemble enforces an access policy and this server has none. Each server checks only its own clients, so one server
+     * without a policy would expose the whole tree.
+     */
     private void requirePolicyIfEnforced() throws IOException {
         if (file.setting(Keys.ACCESS_POLICY.name(), server.variable("PADDOCK_SERVER_FLAGS")) != null) {
             return;
@@ -223,7 +230,10 @@ final class Join extends MemberStep {
         }
     }
 
-    /** Without the secret, this server would reject the clients of protected sessions, and accept anyone who computes a session password. */
+    /**
+     * Throws if the ensemble derives session passwords from a {@code sessionSecretFile} and this server has none. Without the secret, this
+     * server would reject the passwords that were derived from the secret, and accept passwords that anyone can compute.
+     */
     private void requireSessionSecretIfUsed() throws IOException {
         if (file.setting(Keys.SESSION_SECRET.name(), server.variable("PADDOCK_SERVER_FLAGS")) != null) {
             return;
@@ -243,18 +253,18 @@ final class Join extends MemberStep {
      * otherwise adopt that address from the other members and listen on it.
      */
     private void move(Peer former, Peer wanted, MemberSession session) throws IOException, InterruptedException {
-        if (MemberLines.isSamePlace(former, wanted)) {
+        if (MemberLines.hasSameAddress(former, wanted)) {
             Peer corrected = MemberLines.corrected(former, wanted);
             if (corrected != null) {
                 session.change(List.of(corrected), List.of());
             }
         } else if (MemberLines.isAlive(former)) {
-            throw new IOException("server " + former.sid() + " is at " + MemberLines.place(former)
+            throw new IOException("server " + former.sid() + " is at " + MemberLines.address(former)
                     + " and is still running. Stop it there first, or choose another ID with --id");
         } else {
             session.change(List.of(), List.of(former.sid()));
             removed = former;
-            server.print("Server " + former.sid() + " was at " + MemberLines.place(former));
+            server.print("Server " + former.sid() + " was at " + MemberLines.address(former));
         }
     }
 
@@ -334,12 +344,12 @@ final class Join extends MemberStep {
         server.print("Restored the server's files to their state before the join");
         if (removed != null) {
             server.print(
-                    "Server " + removed.sid() + " at " + MemberLines.place(removed)
+                    "Server " + removed.sid() + " at " + MemberLines.address(removed)
                             + " stays removed from the ensemble, which now has one member fewer. Run the join again to replace it");
         }
-        if (file.provesItsHost()) {
+        if (file.authenticatesToMembers()) {
             abort.after(
-                    MemberSession.REACHED_WITHIN.toSeconds(),
+                    MemberSession.CONNECT_TIMEOUT.toSeconds(),
                     "cannot reach the ensemble. If its configuration has an observer with this server's address, remove that with"
                             + " reconfig -remove in zkCli.sh");
             try (MemberSession session = open()) {
@@ -360,8 +370,8 @@ final class Join extends MemberStep {
 
     private List<Long> placeholders(Ensemble members) {
         return members.peers().stream()
-                .filter(peer -> file.provesItsHost() && !peer.voter() && peer.sid() != self.sid())
-                .filter(peer -> MemberLines.isSamePlace(peer, self))
+                .filter(peer -> file.authenticatesToMembers() && !peer.voter() && peer.sid() != self.sid())
+                .filter(peer -> MemberLines.hasSameAddress(peer, self))
                 .map(Peer::sid)
                 .toList();
     }

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Saves a server's files before a join, so that they can be restored. Immutable. */
+/** Saves a server's files before {@code paddock member join} changes them, so that they can be restored. Immutable. */
 final class JoinRollback {
 
     private static final String PERMISSIONS = Platform.WINDOWS ? "acl:acl" : "posix:permissions";
@@ -26,7 +26,7 @@ final class JoinRollback {
     JoinRollback(ServerFile server) throws IOException {
         this.server = server;
         this.dataFiles = server.dataFiles();
-        this.hadData = server.dataOfAnother() != null;
+        this.hadData = server.existingDataDirectory() != null;
         for (Path file : server.configFiles()) {
             contents.put(file, Files.readAllBytes(file));
             modes.put(file, Files.getAttribute(file, PERMISSIONS));

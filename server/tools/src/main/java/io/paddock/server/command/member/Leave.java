@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 
-/** Removes the local server through its own client port. */
+/**
+ * {@code paddock member leave}: removes the local server from its ensemble and stops it. The reconfig request is sent to the client port of
+ * the local server.
+ */
 @Command(name = "leave", header = "Remove this server from its ensemble, and stop it")
 final class Leave extends MemberStep {
 
@@ -42,8 +45,8 @@ final class Leave extends MemberStep {
                     "the client settings say TLS, but this server has no TLS port. To send the password in plaintext, set zookeeper.client.secure=false");
         }
         try (MemberSession session = MemberSession.open(address.toString(), settings, server.terminal)) {
-            String why = session.whyNotServed();
-            if (why != null) {
+            String failure = session.connectionFailure();
+            if (failure != null) {
                 Status status = settings.probe().statusOf(address);
                 if (status.outcome() == Outcome.CLOSED) {
                     throw new IOException(
@@ -53,14 +56,14 @@ final class Leave extends MemberStep {
                         session.client().isEnded() || status.outcome().isAboutTls();
                 throw new IOException(
                         isRejected
-                                ? "cannot connect to " + address + ": " + why + ". Set the "
+                                ? "cannot connect to " + address + ": " + failure + ". Set the "
                                         + (session.client().isEnded()
                                                 ? "super user's JAAS file"
                                                 : "zookeeper.ssl.* properties")
                                         + " in CLIENT_JVMFLAGS"
                                 : "the server at " + address
                                         + " is not serving requests. Remove it through another server, in zkCli.sh"
-                                        + " with reconfig -remove " + id + " (" + why + ")"
+                                        + " with reconfig -remove " + id + " (" + failure + ")"
                                         + (status.isServing()
                                                 ? ". If it is drained, you can run undrain first instead"
                                                 : ""));

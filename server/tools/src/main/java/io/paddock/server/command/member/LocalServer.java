@@ -46,7 +46,7 @@ class LocalServer {
             text.lines().forEach(terminal::println);
             terminal.flush();
         } catch (Terminal.OutputClosed | UncheckedIOException e) {
-            // A closed terminal must not leave a change half done.
+            // Ignored, so that a closed terminal does not abort a membership change halfway.
         }
     }
 
@@ -81,7 +81,8 @@ class LocalServer {
             }
             return new WindowsServer(terminal, LocalConfig.read(config)).run(action) ? Exit.OK : Exit.FAILED;
         }
-        // Only a join runs "start". It records the configuration later, because a rollback may remove the file.
+        // Only "paddock member join" uses "start". That command calls recordConfiguration() itself after it has
+        // succeeded, because a rollback may remove the configuration file.
         Map<String, String> variables =
                 action.equals("start") ? Map.of("PADDOCK_SKIP_CONFIG_RECORD", "true") : Map.of();
         return await(variables, variable("ZOOBINDIR") + "/zkServer.sh", action, config.toString());
@@ -97,7 +98,7 @@ class LocalServer {
                 : bash("trap '' INT TERM HUP; exec \"$0/zkServer.sh\" stop \"$1\"");
     }
 
-    /** Records that this installation has a configuration file. It then refuses to run with the built-in defaults. */
+    /** Records that this installation has a configuration file. The scripts then refuse to start a server without one. */
     void recordConfiguration() throws IOException {
         if (WindowsServer.isUsed(terminal)) {
             new WindowsSettings(terminal.environment()).recordConfiguration(config);
@@ -110,7 +111,10 @@ class LocalServer {
         return await(Map.of(), "bash", "-c", commands, variable("ZOOBINDIR"), config.toString());
     }
 
-    /** Runs the command and waits uninterruptibly, because a rollback needs the PID file that a start writes. */
+    /**
+     * Runs the command and waits uninterruptibly, because the rollback of a failed join needs the PID file that {@code zkServer.sh start}
+     * writes.
+     */
     private static Exit await(Map<String, String> variables, String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         ServerProcess.restoreEnvironment(builder.environment());

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The AdminServer's commands that move the leadership or clients. */
+/** The AdminServer commands that transfer leadership, or move a server's clients to other servers. */
 enum Maintenance {
     TRANSFER("transfer_leadership", "server_id"),
     DRAIN("drain", null),

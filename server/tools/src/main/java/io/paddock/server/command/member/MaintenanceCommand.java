@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options of the subcommands that send a {@link Maintenance} command to one server. */
+/** The base class of the subcommands that send a {@link Maintenance} command to one server. */
 public abstract class MaintenanceCommand implements Subcommand {
 
     @Mixin

@@ -111,7 +111,7 @@ public final class MemberCommand implements Aliased {
         @Parameters(arity = "0..1", hidden = true)
         String address;
 
-        /** Scripts may pass the same options to begin and join. */
+        /** Accepted and ignored, because scripts may pass the same options to {@code begin} and {@code join}. */
         @Option(
                 names = {"--observer", "--timeout"},
                 arity = "0..1",

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  * The credentials with which {@code zkMember.sh} changes an ensemble.
  *
  * <p>Each server reads the super user from its own configuration, and no server reveals that setting. A new server's setting is therefore
- * derived from the credentials of the join, and only if the ensemble confirms that they belong to a super user.
+ * derived from the credentials that the user gave to {@code join}, and only if the ensemble confirms that they belong to a super user.
  */
 final class MemberCredentials {
 
@@ -44,8 +44,8 @@ final class MemberCredentials {
     }
 
     /**
-     * Checks the permission for reconfig without changing anything. Servers check the ACL before the version, and this version never
-     * matches.
+     * Checks the permission for reconfig without changing anything. It sends a {@code setData} with a version that never matches. Servers
+     * check the ACL before the version, so {@code BadVersion} means that the permission exists.
      */
     static void requireReconfigPermission(MemberSession session) throws IOException, InterruptedException {
         try {

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Collection;
 
-/** Writes and compares {@code server.N} lines. In method names, "place" means a server's host, quorum port and election port. */
+/** Formats and compares the {@code server.N} lines of a member list. */
 final class MemberLines {
 
     private static final int CONNECT_TIMEOUT_MS = 5_000;
@@ -18,17 +18,18 @@ final class MemberLines {
         return "server." + peer.sid() + "=" + EnsembleText.line(peer);
     }
 
-    static String place(Peer peer) {
+    /** Returns the server's host, quorum port and election port. */
+    static String address(Peer peer) {
         return EnsembleText.line(peer).replaceFirst(":(participant|observer)(;.*)?$", "");
     }
 
-    static boolean isSamePlace(Peer known, Peer other) {
-        return known != null && place(known).equals(place(other));
+    static boolean hasSameAddress(Peer known, Peer other) {
+        return known != null && address(known).equals(address(other));
     }
 
     /**
-     * Returns the entry to publish. ZooKeeper 3.9 rejects a line with a TLS port, so that port is included only if it is the server's only
-     * client port, or if another line already has a TLS port.
+     * Returns this server's entry for the ensemble's member list. ZooKeeper 3.9 rejects a line with a TLS port, so that port is included
+     * only if it is the server's only client port, or if another line already has a TLS port.
      */
     static Peer published(Peer self, Collection<Peer> members) {
         boolean withTls = self.client() == null || members.stream().anyMatch(peer -> peer.secureClient() != null);
@@ -43,11 +44,11 @@ final class MemberLines {
 
     /** Probes the election port, which every running member keeps open. */
     static boolean isAlive(Peer peer) {
-        return peer.addresses().stream().anyMatch(at -> ownAddressTowards(at.host(), at.electionPort()) != null);
+        return peer.addresses().stream().anyMatch(at -> localAddressFor(at.host(), at.electionPort()) != null);
     }
 
     /** Connects to the host and port, and returns the local address of the connection. Returns null if the connection fails. */
-    static String ownAddressTowards(String host, int port) {
+    static String localAddressFor(String host, int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MS);
             return socket.getLocalAddress().getHostAddress();

@@ -18,15 +18,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** A session that reads and changes the membership. */
+/** A client session with which the {@code paddock member} commands read and change the ensemble's membership. */
 record MemberSession(Client client, boolean hasPassword) implements AutoCloseable {
 
-    static final Duration REACHED_WITHIN = Duration.ofSeconds(20);
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
     /** How long to retry a change. A new member may not have caught up yet when the leader checks for a quorum. */
-    private static final Duration CAUGHT_UP_WITHIN = Duration.ofMinutes(1);
+    private static final Duration RETRY_LIMIT = Duration.ofMinutes(1);
 
-    /** The ensemble has refused a change, and no earlier attempt can have succeeded. */
+    /** Thrown if the ensemble has refused a change, and it is certain that no earlier attempt has succeeded. */
     static final class NotChanged extends IOException {
 
         NotChanged(String message, Throwable cause) {
@@ -43,7 +43,7 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
     static MemberSession open(ClientBuilder builder, ClientSettings settings) {
         return new MemberSession(
                 builder.sessionTimeout(Duration.ofSeconds(30))
-                        .connectionWait(REACHED_WITHIN)
+                        .connectionWait(CONNECT_TIMEOUT)
                         .open(),
                 settings.hasPassword());
     }
@@ -57,19 +57,19 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
         String warning = "Continuing without SASL authentication at " + servers + ": ";
         MemberSession session = open(
                 new ClientSettings(settings.properties(), "", settings.wantsTls())
-                        .builder(servers, why -> terminal.note(warning + why)),
+                        .builder(servers, failure -> terminal.note(warning + failure)),
                 settings);
-        String why = settings.usesSasl() ? session.whyNotServed() : null;
-        if (why == null || !session.client.isEnded()) {
+        String failure = settings.usesSasl() ? session.connectionFailure() : null;
+        if (failure == null || !session.client.isEnded()) {
             return session;
         }
         session.close();
-        terminal.note(warning + why);
+        terminal.note(warning + failure);
         return open(servers, settings.with("zookeeper.sasl.client", false), terminal);
     }
 
     /** Waits for the session. Returns null once it is established, or else the reason as a clause for an error message. */
-    String whyNotServed() throws InterruptedException {
+    String connectionFailure() throws InterruptedException {
         try {
             client.blocking().exists("/");
             return null;
@@ -78,13 +78,13 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
         }
     }
 
-    /** Retries, because a server closes its connections when its role changes. */
+    /** Sends the request, and repeats it after a connection loss. A server closes its connections when its role changes. */
     <T> T retrying(Request<T> request) throws InterruptedException {
         while (true) {
             try {
                 return request.send(client.blocking());
             } catch (MayHaveHappenedException lost) {
-                client.blocking().awaitConnected(REACHED_WITHIN);
+                client.blocking().awaitConnected(CONNECT_TIMEOUT);
             }
         }
     }
@@ -110,7 +110,7 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
      */
     void change(Reconfiguration change) throws IOException, InterruptedException {
         BlockingClient server = client.blocking();
-        long endNanos = System.nanoTime() + CAUGHT_UP_WITHIN.toNanos();
+        long endNanos = System.nanoTime() + RETRY_LIMIT.toNanos();
         boolean mayHaveChanged = false;
         while (true) {
             try {
@@ -118,7 +118,7 @@ record MemberSession(Client client, boolean hasPassword) implements AutoCloseabl
                 return;
             } catch (MayHaveHappenedException lost) {
                 mayHaveChanged = true;
-                server.awaitConnected(REACHED_WITHIN); // Repeating the change is safe: it is idempotent.
+                server.awaitConnected(CONNECT_TIMEOUT); // Repeating the change is safe: it is idempotent.
             } catch (RefusedException e) {
                 if (mayHaveChanged && e.is(ErrorCode.BAD_VERSION)) {
                     return;

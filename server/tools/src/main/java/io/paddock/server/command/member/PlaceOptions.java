@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The ID and the address of a new member. Used by the main thread. */
+/** The command-line options for the ID and the address of a new member. Used by the main thread. */
 final class PlaceOptions {
 
     @Option(names = "--id", paramLabel = "ID", description = "The server ID; default: myid, or the next free one.")
@@ -66,10 +66,13 @@ final class PlaceOptions {
         return own.getHostName();
     }
 
-    /** Tries each server in turn, because the list may include the lost server that the new one replaces. */
+    /**
+     * Returns the local address from which this machine reaches the ensemble. Tries all servers, because the list may include a failed
+     * server that this server replaces.
+     */
     private static String ownAddress(List<Server> ensemble) throws IOException {
         for (Server server : ensemble) {
-            String own = MemberLines.ownAddressTowards(server.host(), server.port());
+            String own = MemberLines.localAddressFor(server.host(), server.port());
             if (own != null) {
                 return own;
             }

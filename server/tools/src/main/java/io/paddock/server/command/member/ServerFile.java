@@ -81,7 +81,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
     }
 
     /** Returns true if this server authenticates to the other members, with a TLS certificate or SASL. */
-    boolean provesItsHost() {
+    boolean authenticatesToMembers() {
         return Boolean.parseBoolean(value("sslQuorum"))
                 || Boolean.parseBoolean(value("quorum.auth.learnerRequireSasl"));
     }
@@ -111,7 +111,10 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
         return new Peer(self.sid(), self.addresses(), self.voter(), plain, secure);
     }
 
-    /** If the keys set only the port, the host comes from a {@code server.N} line with the same port. */
+    /**
+     * Returns the client address that the port key and its address key specify. If only the port is set, the host comes from this server's
+     * {@code server.N} line, provided that the line has the same port.
+     */
     private ClientAddress address(String portKey, ClientAddress inLine) throws IOException {
         if (value(portKey) == null) {
             return inLine;
@@ -139,7 +142,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
     boolean knows(Ensemble ensemble) {
         Ensemble own = members();
         return own != null
-                && own.peers().stream().anyMatch(peer -> MemberLines.isSamePlace(ensemble.peer(peer.sid()), peer));
+                && own.peers().stream().anyMatch(peer -> MemberLines.hasSameAddress(ensemble.peer(peer.sid()), peer));
     }
 
     /** Returns the server ID from {@code myid}, or null if that file does not exist. */
@@ -157,7 +160,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
     }
 
     /** Returns a directory that already contains a snapshot or a log, or null if there is none. */
-    Path dataOfAnother() throws IOException {
+    Path existingDataDirectory() throws IOException {
         return dataFiles().stream()
                 .filter(path -> path.getFileName().toString().matches("(log|snapshot)\\..*"))
                 .map(Path::getParent)
@@ -176,7 +179,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
 
     /** Returns the existing files that a join, or the server afterwards, may overwrite. */
     List<Path> configFiles() throws IOException {
-        Path stem = companion("");
+        Path stem = relatedFile("");
         String names =
                 Pattern.quote(stem.getFileName().toString()) + "(\\.bak|\\.previous|\\.dynamic(\\.next|\\.[0-9a-f]+)?)";
         return Stream.concat(
@@ -186,14 +189,14 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
                 .toList();
     }
 
-    private Path companion(String suffix) throws IOException {
+    private Path relatedFile(String suffix) throws IOException {
         return MemberFiles.companion(file, data(), suffix);
     }
 
     /** Throws unless {@link #write} and then the server can write their files. Changes nothing. */
     void check(long id) throws IOException {
         FileChecks.requireReplaceable(file);
-        FileChecks.requireReplaceable(companion(".dynamic"));
+        FileChecks.requireReplaceable(relatedFile(".dynamic"));
         withId(id).check();
         FileChecks.requireWritableDirectory(data().resolve("version-2"));
         if (value("dataLogDir") != null) {
@@ -244,15 +247,15 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
             }
         });
         superUser.forEach((key, value) -> all.add(key + "=" + TextFile.propertyValue(value)));
-        Path dynamic = companion(".dynamic" + (version > 0 ? "." + Long.toHexString(version) : ""));
+        Path dynamic = relatedFile(".dynamic" + (version > 0 ? "." + Long.toHexString(version) : ""));
         if (hasOneVoter) {
             all.add("standaloneEnabled=false");
         }
         all.add("reconfigEnabled=true");
         all.add("dynamicConfigFile=" + TextFile.propertyValue(dynamic.toString()));
         FileChanges changes = withId(self.sid())
-                .keepCopy(file, companion(".bak"))
-                .copyIfMounted(file, companion(".previous"))
+                .keepCopy(file, relatedFile(".bak"))
+                .copyIfMounted(file, relatedFile(".previous"))
                 .put(dynamic, bytes(members.stream().map(MemberLines::line).toList()), file)
                 .put(file, bytes(all));
         if (superUser.containsKey(MemberCredentials.SUPER_DIGEST)) {

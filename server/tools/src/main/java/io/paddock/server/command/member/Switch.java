@@ -23,7 +23,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Carries out a {@link SwitchPlan}. It keeps no state outside the ensemble, so it can be repeated. Used by the main thread. */
+/**
+ * {@code paddock member switch}: changes which members are voters, by applying the reconfigurations of a {@link SwitchPlan}. It keeps no
+ * state outside the ensemble, so an interrupted switch can be repeated. Used by the main thread.
+ */
 @Command(name = "switch", header = "Move the votes to other members, and keep all sessions")
 final class Switch implements Subcommand {
 
@@ -82,18 +85,18 @@ final class Switch implements Subcommand {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutS);
         while (true) {
             Members members = servers.members(terminal);
-            String obstacle = obstacle(members, expected, needed);
-            if (obstacle == null) {
+            String reasonToWait = reasonToWait(members, expected, needed);
+            if (reasonToWait == null) {
                 return members.ensemble();
             } else if (System.nanoTime() - endNanos >= 0) {
-                throw new IOException("After " + timeoutS + " s, " + obstacle + ". See paddock status.");
+                throw new IOException("After " + timeoutS + " s, " + reasonToWait + ". See paddock status.");
             }
             Thread.sleep(POLL_MS);
         }
     }
 
     /** Returns the reason to keep waiting, or null if the servers are ready. Throws if waiting will not help. */
-    private static String obstacle(Members members, Ensemble expected, List<Long> needed)
+    private static String reasonToWait(Members members, Ensemble expected, List<Long> needed)
             throws IOException, InterruptedException {
         List<Member> chosen = members.list().stream()
                 .filter(member -> needed.contains(member.id()))

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * The reconfigurations that change the set of voters. A quorum of the new voters must acknowledge the change, but observers do not
- * acknowledge proposals. The observers therefore first become voters with weight 0. That step changes no quorum, so an interruption after
- * it does not affect availability.
+ * acknowledge proposals. The observers that are to be promoted therefore first become voters with weight 0. That step changes no quorum, so
+ * an interruption after it does not affect availability.
  */
 record SwitchPlan(Ensemble current, Ensemble target) {
 
@@ -66,7 +66,8 @@ record SwitchPlan(Ensemble current, Ensemble target) {
 
     private static List<Peer> withVoters(Ensemble members, LongPredicate votes) {
         return members.peers().stream()
-                .map(at -> new Peer(at.sid(), at.addresses(), votes.test(at.sid()), at.client(), at.secureClient()))
+                .map(peer -> new Peer(
+                        peer.sid(), peer.addresses(), votes.test(peer.sid()), peer.client(), peer.secureClient()))
                 .toList();
     }
 }

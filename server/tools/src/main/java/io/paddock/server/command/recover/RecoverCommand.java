@@ -44,7 +44,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code paddock recover}: validates the options, prints the plan and applies it. Used by the main thread. */
+/**
+ * {@code paddock recover}: restores service after an ensemble has permanently lost its quorum. The command validates the options, prints
+ * its plan and, with {@code --apply}, changes the files of the stopped local server. Used by the main thread.
+ *
+ * <p>With {@code --voters}, it starts a <em>recovery</em>: this server's data becomes the ensemble's data, in a new epoch and with new
+ * voters (see {@link QuorumRecovery}). With {@code --join}, this server adopts the member list of a server that was recovered. With
+ * {@code --end}, it declares the recovery finished with the current voters.
+ */
 @Command(
         name = "recover",
         header = "Continue with this server's data after a lost quorum",
@@ -143,7 +150,7 @@ public final class RecoverCommand implements Subcommand {
                                 ? "The voters join by themselves. On each observer, run paddock recover --join."
                                 : "On each other server, run paddock recover --join."));
         Ensemble usual = recovery.usualVoters(local.members(), next);
-        printWayBack(usual, next, isDynamic, terminal);
+        printHowRecoveryEnds(usual, next, isDynamic, terminal);
         if (apply) {
             terminal.flush();
             FileChanges configuration = local.changes(next, epoch);
@@ -157,7 +164,7 @@ public final class RecoverCommand implements Subcommand {
         }
     }
 
-    private static void printWayBack(Ensemble usual, Ensemble next, boolean isDynamic, Terminal terminal) {
+    private static void printHowRecoveryEnds(Ensemble usual, Ensemble next, boolean isDynamic, Terminal terminal) {
         terminal.println(
                 usual == null
                         ? "The usual voters are unknown. When all servers have their final member list, run paddock recover --end."
@@ -285,7 +292,7 @@ public final class RecoverCommand implements Subcommand {
     }
 
     private static void printPlan(RecoveredState data, List<Long> lost, long epoch, Terminal terminal) {
-        terminal.println(endOf(data));
+        terminal.println(describeLastZxid(data));
         if (data.statistics().digestMismatches() > 0) {
             terminal.warn(
                     "The data does not match the digests in its log. Prefer another server, if one has survived.");
@@ -315,30 +322,31 @@ public final class RecoverCommand implements Subcommand {
                 new ReadOnlyDisk(),
                 local.directories(),
                 StorageSettings.recovery(local.config(), new Random().nextLong()));
-        Member source = chooseSource(data, terminal);
-        Ensemble next = source.peer().members().withHostsOf(local.members());
+        Member serverToJoin = chooseServerToJoin(data, terminal);
+        Ensemble next = serverToJoin.peer().members().withHostsOf(local.members());
         if (next.peer(local.id()) == null) {
-            throw new IOException("The list of " + source.name() + " has no server " + local.id()
+            throw new IOException("The list of " + serverToJoin.name() + " has no server " + local.id()
                     + ". Add this server with paddock member join.");
         }
         local.requireWritable(next);
-        long epoch = source.peer().recoveredEpoch();
-        String target = source.name()
+        long epoch = serverToJoin.peer().recoveredEpoch();
+        String target = serverToJoin.name()
                 + (epoch == 0 ? ", which was never recovered" : ", which was recovered in epoch " + epoch);
         RecoveryJoin.Effect effect =
-                data.effect(source.peer().history(), source.report().hasLeader());
+                data.effect(serverToJoin.peer().history(), serverToJoin.report().hasLeader());
         if (effect == RecoveryJoin.Effect.DISCARDS_WRITES && !discard) {
             throw new IOException(
-                    "This server may have writes that are missing on " + target + ". " + endOf(data.state())
+                    "This server may have writes that are missing on " + target + ". " + describeLastZxid(data.state())
                             + " To give it up, add --discard. To keep it, start this server, and run paddock recover --join on the others.");
         }
         boolean keepsData = effect == RecoveryJoin.Effect.KEEPS_DATA;
         terminal.println("This server joins " + target + (keepsData ? ". It will set any older data aside." : "."));
         if (!keepsData && data.state() != null) {
-            terminal.println(endOf(data.state()) + " It is set aside.");
+            terminal.println(describeLastZxid(data.state()) + " It is set aside.");
             terminal.println("Writes that only this data has are lost. Its zxids and fencing tokens can recur.");
         } else if (data.state() != null && Zxid.epoch(data.state().lastZxid()) < epoch) {
-            terminal.println(endOf(data.state()) + " It no longer votes. Writes that only this data has are lost.");
+            terminal.println(
+                    describeLastZxid(data.state()) + " It no longer votes. Writes that only this data has are lost.");
         }
         printMembers(next, terminal);
         if (apply) {
@@ -349,7 +357,7 @@ public final class RecoverCommand implements Subcommand {
                 folders = data.apply(
                         FileDisk.withPermissionsOf(file -> file.resolveSibling("acceptedEpoch")),
                         local.id(),
-                        source.peer().history(),
+                        serverToJoin.peer().history(),
                         effect,
                         next,
                         members -> configuration.write());
@@ -363,8 +371,11 @@ public final class RecoverCommand implements Subcommand {
         }
     }
 
-    /** Chooses the server to join. It does not simply pick the highest epoch, which may belong to an abandoned recovery. */
-    private Member chooseSource(RecoveryJoin data, Terminal terminal) throws IOException, InterruptedException {
+    /**
+     * Chooses the running server whose member list this server adopts. It does not simply pick the highest epoch, which may belong to an
+     * abandoned recovery.
+     */
+    private Member chooseServerToJoin(RecoveryJoin data, Terminal terminal) throws IOException, InterruptedException {
         List<Member> all = servers.members(terminal).list();
         List<Member> candidates = all.stream()
                 .filter(member ->
@@ -413,7 +424,7 @@ public final class RecoverCommand implements Subcommand {
         return member.peer().history().recovery();
     }
 
-    private static String endOf(RecoveredState data) {
+    private static String describeLastZxid(RecoveredState data) {
         return "This server's data ends at zxid " + Zxid.toHex(data.lastZxid())
                 + (data.newestTimeMs() == 0 ? "" : ", written " + Instant.ofEpochMilli(data.newestTimeMs())) + ".";
     }

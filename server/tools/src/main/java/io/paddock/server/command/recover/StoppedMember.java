@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** The stopped server on this machine, with the configuration that its next start would read. */
+/** The stopped server on which {@code paddock recover} runs, with the configuration that its next start would read. */
 record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
 
-    /** The image's entry point creates this marker next to a zoo.cfg that it generated for a command other than the server. */
+    /** The container image's entry point creates this marker file if it generates a zoo.cfg in order to run a tool instead of the server. */
     private static final String GENERATED = ".zoo.cfg.generated";
 
     private static final Pattern PROPERTY = Pattern.compile("(?<!\\S)-D([^\\s=]+)=(\\S*)");
@@ -63,7 +63,7 @@ record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
         return DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
     }
 
-    /** Locks the directories, and fails if the server is running. A preview only checks the lock, and creates no file. */
+    /** Locks the directories, and fails if the server is running. If {@code changes} is false, only checks the lock, and creates no file. */
     DirectoryLock lock(boolean changes) throws IOException {
         String owner = Files.getOwner(DataDirs.nearestExisting(directories().snapshots()))
                 .getName();
@@ -79,7 +79,7 @@ record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
         return DirectoryLock.acquire(directories());
     }
 
-    /** Throws unless the server's next start will read these members. Changes nothing. */
+    /** Throws unless this member list can be written to a place where the server reads it at its next start. Changes nothing. */
     void requireWritable(Ensemble next) throws IOException {
         if (next.sameMembers(members())) {
             changes(next, 0).check();

@@ -26,8 +26,8 @@ public class ClientOptions {
     Path clientConfiguration;
 
     /**
-     * The script consumes this option, prompts for the password and sets {@code ZOO_AUTH}. The option reaches Java only if it was used
-     * incorrectly.
+     * The {@code bin/paddock} script consumes this option, prompts for the password and sets {@code ZOO_AUTH}. The option reaches Java only
+     * if it was used incorrectly.
      */
     @Option(names = "--user", paramLabel = "NAME", description = "Ask for the password of this digest user.")
     String user;

@@ -80,7 +80,7 @@ public final class ServerOptions extends ClientOptions {
         }
     }
 
-    /** Returns a search that can be repeated. */
+    /** Returns a {@link MemberSearch} that starts from the named servers. It can be run repeatedly. */
     public MemberSearch search(Terminal terminal) throws IOException {
         List<Server> addresses = new ArrayList<>();
         List<URI> urls = new ArrayList<>();
@@ -102,7 +102,7 @@ public final class ServerOptions extends ClientOptions {
         return new MemberSearch(addresses, urls, local, settings(terminal));
     }
 
-    /** Returns a client for the admin commands of one of the named servers. */
+    /** Returns a client for the admin commands of one of the servers that {@code --server} names. */
     public AdminClient admin(Terminal terminal) throws IOException, InterruptedException {
         return search(terminal).findAdmin();
     }
@@ -119,8 +119,8 @@ public final class ServerOptions extends ClientOptions {
                 .map(Member::tlsAddress)
                 .filter(Objects::nonNull)
                 .toList();
-        boolean movesToTls = settings.wantsTls() && !settings.usesTls() && !secure.isEmpty();
-        List<Server> all = movesToTls
+        boolean switchesToTls = settings.wantsTls() && !settings.usesTls() && !secure.isEmpty();
+        List<Server> all = switchesToTls
                 ? secure
                 : serving.stream()
                         .map(Member::address)
@@ -131,13 +131,13 @@ public final class ServerOptions extends ClientOptions {
                     "The client settings say TLS, so the password cannot go to a plaintext port. Pass a TLS port to --server.");
         }
         // Certificates and Kerberos principals rarely include localhost.
-        boolean usesLocalhost = isNamed() || (!movesToTls && JaasSection.file() == null);
+        boolean usesLocalhost = isNamed() || (!switchesToTls && JaasSection.file() == null);
         List<Server> named = all.stream()
                 .filter(address -> usesLocalhost || !address.host().equals("localhost"))
                 .toList();
         String addresses =
                 (named.isEmpty() ? all : named).stream().map(Server::toString).collect(Collectors.joining(","));
-        return settings.forPort(movesToTls || settings.usesTls()).builder(addresses, terminal::warn);
+        return settings.forPort(switchesToTls || settings.usesTls()).builder(addresses, terminal::warn);
     }
 
     /** Returns the client properties and the credentials. */

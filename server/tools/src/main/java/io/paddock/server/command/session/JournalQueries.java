@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Queries AdminServers for their session journals and their clients. */
+/** Queries servers for their current clients and for their session journals, in which they record the events of each session. */
 public final class JournalQueries {
 
     private static final int RESPONSE_BYTES_MAX = 64 << 20;
@@ -28,14 +28,16 @@ public final class JournalQueries {
     static List<ServerReport> reports(Members members, long session) throws InterruptedException {
         List<ServerReport> reports = members
                 .askAll(admin -> {
-                    // Warm up: the first request loads classes and connects, which would distort the clock comparison.
+                    // Warm up: the first request loads classes and connects, and that delay would distort the estimate
+                    // of the server's clock offset.
                     read(admin.open("ruok", Map.of()), body -> body);
                     return search(admin, List.of(session));
                 })
                 .stream()
                 .map(JournalQueries::report)
                 .toList();
-        // A server whose ID was unknown before it responded may appear twice: also as a member without an address.
+        // A server whose ID was unknown until it responded may appear twice: once with its response, and once as a
+        // member without an address. Keep the entry with the response.
         Map<String, ServerReport> byName = new LinkedHashMap<>();
         for (ServerReport report : reports) {
             byName.merge(report.name(), report, (first, second) -> first.excerpt() != null ? first : second);

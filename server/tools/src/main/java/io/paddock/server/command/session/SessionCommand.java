@@ -17,7 +17,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code paddock session ID}: prints one session's history, merged from the journals of all servers. */
+/**
+ * {@code paddock session ID}: prints one session's history, merged from the session journals in which the servers record each session's
+ * events.
+ */
 @Command(
         name = "session",
         header = "Show a session's connections, and why it ended",

@@ -79,7 +79,7 @@ public final class SessionsCommand implements Subcommand {
         List<Response> responses = Parallel.map(
                 members.list(),
                 RESPONSE_LIMIT,
-                member -> ask(members, member),
+                member -> queryClients(members, member),
                 (member, failure) -> new Response(member.name(), 0, List.of(), Source.NONE, failure.getMessage()));
         List<String> problems = responses.stream()
                 .filter(response -> response.problem != null)
@@ -104,7 +104,7 @@ public final class SessionsCommand implements Subcommand {
         return problems.isEmpty() ? Exit.OK : Exit.WARNING;
     }
 
-    private Response ask(Members members, Member member) throws IOException {
+    private Response queryClients(Members members, Member member) throws IOException {
         try {
             ClientLoad.Listing listing = JournalQueries.clients(members.admin(member), limit);
             return new Response(member.name(), listing.total(), listing.sessions(), Source.SESSIONS, null);

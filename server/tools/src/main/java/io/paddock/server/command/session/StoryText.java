@@ -13,7 +13,10 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Prints a session's history as text. The verdict comes after the events, so that it does not scroll off the screen. */
+/**
+ * Prints a session's history (a {@link Story}) as text. The verdict, which explains why the session expired, comes after the events, so
+ * that it does not scroll off the screen.
+ */
 record StoryText(Terminal terminal, ZoneId zone) {
 
     private static final DateTimeFormatter TIME =

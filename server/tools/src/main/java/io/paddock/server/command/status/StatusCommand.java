@@ -29,7 +29,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code paddock status}: queries all servers, and prints their state and a verdict. */
+/** {@code paddock status}: queries all servers, and prints their state and a verdict on the ensemble's health. */
 @Command(
         name = "status",
         header = "Show all servers, and how many more may fail",
@@ -37,7 +37,10 @@ import picocli.CommandLine.Option;
         footer = "Exit codes: 0 healthy, 3 degraded, 4 no quorum or writes fail.")
 public final class StatusCommand implements Subcommand {
 
-    /** Linux abandons a connection attempt soon after this time, and Java reports that as a refused connection. */
+    /**
+     * The highest value of {@code --timeout}. Linux abandons a connection attempt soon after this time, and Java reports that as a refused
+     * connection.
+     */
     private static final int TIMEOUT_S_MAX = 120;
 
     @Mixin

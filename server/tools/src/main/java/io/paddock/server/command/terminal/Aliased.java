@@ -3,7 +3,10 @@ package io.paddock.server.command.terminal;
 import java.io.IOException;
 import picocli.CommandLine.ParameterException;
 
-/** A subcommand that also has a script, such as {@code zkBackup.sh}. The script keeps its own usage text and exit codes. */
+/**
+ * A subcommand of {@code paddock} that can also be run through its own script, such as {@code zkBackup.sh}. The script keeps its own usage
+ * text and exit codes.
+ */
 public interface Aliased {
 
     /** Handles the script's {@code --help}. */

@@ -23,19 +23,19 @@ public final class CommonsCliStyle implements IParameterPreprocessor {
     /** Accepts a long option with one dash, or by a unique prefix. If an option is repeated, the first occurrence wins. */
     @Override
     public boolean preprocess(Stack<String> stack, CommandSpec command, ArgSpec unused, Map<String, Object> info) {
-        ArrayDeque<String> respelled = new ArrayDeque<>();
+        ArrayDeque<String> normalized = new ArrayDeque<>();
         Set<OptionSpec> seen = new HashSet<>();
         while (!stack.isEmpty() && !stack.peek().equals("--")) {
             String[] parts = stack.pop().split("=", 2);
             OptionSpec option = find(command, parts[0]);
             if (option == null || seen.add(option)) {
                 parts[0] = option == null ? parts[0] : option.longestName();
-                respelled.push(String.join("=", parts));
+                normalized.push(String.join("=", parts));
             } else if (parts.length == 1 && option.arity().min() > 0 && !stack.isEmpty()) {
                 stack.pop();
             }
         }
-        stack.addAll(respelled);
+        stack.addAll(normalized);
         return false;
     }
 

@@ -11,7 +11,7 @@ public enum Exit {
     /** The result shows an outage or corruption. */
     CRITICAL(4),
     DOCTOR_WARNINGS(1),
-    /** The doctor has found a blocker, or has no result. */
+    /** {@code paddock doctor} has found a blocking problem, or could not finish its check. */
     DOCTOR_BLOCKERS(2);
 
     private final int code;

@@ -20,11 +20,11 @@ import java.util.Map;
  * The streams and the environment of a subcommand. Used by one thread.
  *
  * <p>Paths, data, identities and server responses may contain characters that a terminal interprets as commands. Every print method
- * therefore escapes its text, including line breaks, so that a subcommand cannot forget to.
+ * therefore escapes its text, including line breaks, so that subcommands need not do that themselves.
  */
 public final class Terminal {
 
-    /** The reader of standard output has exited, as {@code head} does. */
+    /** Thrown if the process that reads standard output, such as {@code head}, has closed the pipe. */
     public static final class OutputClosed extends RuntimeException {
         private OutputClosed(IOException cause) {
             super(cause);
@@ -79,8 +79,8 @@ public final class Terminal {
     }
 
     /**
-     * Returns the stream for script output, which contains tabs and line breaks. It escapes nothing, and a closed pipe does not end the
-     * command.
+     * Returns standard output without escaping, for the output of the {@code zk*.sh} scripts, which contains tabs and line breaks. Writing
+     * to this stream does not throw if the pipe is closed.
      */
     public PrintStream rawOut() {
         return rawOut;

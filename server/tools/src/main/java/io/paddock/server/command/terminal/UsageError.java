@@ -1,6 +1,6 @@
 package io.paddock.server.command.terminal;
 
-/** The arguments are invalid in a way that the parser cannot detect. The process exits with {@link Exit#USAGE}. */
+/** Thrown if the arguments are invalid in a way that the parser cannot detect. The process exits with {@link Exit#USAGE}. */
 public final class UsageError extends RuntimeException {
 
     public UsageError(String message) {

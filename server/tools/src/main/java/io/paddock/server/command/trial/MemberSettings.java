@@ -16,15 +16,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings of one running member, which no server reveals to clients.
+ * The settings of one running ensemble member, which {@code paddock trial} copies to its observer. They are read from files, because no
+ * server reveals them to clients.
  *
- * @param keys the entries of its {@code zoo.cfg}, and the {@code -Dzookeeper.} flags that mean the same
- * @param properties its other {@code -D} flags
+ * @param keys the entries of the member's {@code zoo.cfg}, and the {@code -Dzookeeper.} flags that have an equivalent key in that file
+ * @param properties the member's other {@code -D} flags
  * @param heapBytes 0 if no flag sets the heap
  */
 record MemberSettings(Map<String, String> keys, Map<String, String> properties, long heapBytes) {
 
-    /** The command line is needed, because a unit file or a container can set flags that no environment file shows. */
+    /** The command line is needed, because a systemd unit or a container can set flags that no environment file shows. */
     static MemberSettings read(Path config, Path commandLine) throws IOException {
         Map<String, String> keys = readKeys(config);
         List<String> flags = readFlags(commandLine);

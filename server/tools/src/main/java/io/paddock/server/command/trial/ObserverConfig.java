@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Derives the observer's files from a member's settings. Every setting is copied unless it is listed here, so the observer also gets
- * security keys and limits that are unknown to this class.
+ * Generates the configuration files for {@code paddock trial}, which runs Paddock as an observer of an existing ensemble. They are derived
+ * from the settings of one member. Every setting is copied unless it is listed here, so the observer also gets security keys and limits
+ * that are unknown to this class.
  *
  * @param host the address at which other servers reach the observer
  * @param port the first of {@link #PORTS} consecutive ports
@@ -62,7 +63,10 @@ record ObserverConfig(MemberSettings member, Ensemble members, long id, String h
         return text.toString();
     }
 
-    /** Omits the client address, because clients that follow {@code /zookeeper/config} would try to connect to that loopback address. */
+    /**
+     * Returns the observer's own {@code server.N} entry. It has no client address, because clients that follow {@code /zookeeper/config}
+     * would try to connect to that loopback address.
+     */
     private Peer self() {
         return new Peer(id, List.of(new Peer.Address(host, port + 2, port + 3)), false, null);
     }
@@ -95,7 +99,10 @@ record ObserverConfig(MemberSettings member, Ensemble members, long id, String h
                 || members.peers().stream().anyMatch(peer -> peer.secureClient() != null);
     }
 
-    /** If the member's plaintext port is loopback-only, the observer must not open one: its clients could bypass client certificates. */
+    /**
+     * Returns true if the member has a plaintext client port that other hosts can reach. Otherwise an observer with TLS must not open a
+     * plaintext port, because its clients could bypass the check of client certificates.
+     */
     private boolean hasPublicPlaintextPort() {
         if (members.peers().stream()
                 .anyMatch(peer -> peer.client() != null
@@ -115,7 +122,10 @@ record ObserverConfig(MemberSettings member, Ensemble members, long id, String h
         return TextFile.propertyValue(text).replace("\n", "\\n").replace("\r", "\\r");
     }
 
-    /** Returns {@code zookeeper-env.sh}. It also overrides the variables with which a user's profile may point to the member's files and ports. */
+    /**
+     * Returns the text of {@code zookeeper-env.sh}. It also resets variables that the user's shell profile may have set to the member's
+     * files and ports.
+     */
     String environment() throws IOException {
         List<String> flags = new ArrayList<>();
         for (Map.Entry<String, String> property : member.properties().entrySet()) {

@@ -2,7 +2,10 @@ package io.paddock.server.command.trial;
 
 import picocli.CommandLine.Command;
 
-/** {@code paddock trial}: groups the subcommands {@code init} and {@code report}. The usual scripts start and stop the trial's server. */
+/**
+ * {@code paddock trial}: groups the subcommands {@code init} and {@code report}. A trial runs Paddock as an observer of an existing
+ * ZooKeeper ensemble. The usual scripts start and stop that observer.
+ */
 @Command(
         name = "trial",
         header = "Try Paddock as an observer of a ZooKeeper ensemble",

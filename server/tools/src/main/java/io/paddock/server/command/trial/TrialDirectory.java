@@ -13,10 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The directory that holds all files of a trial. Used by the main thread. */
+/**
+ * The directory that holds all files of {@code paddock trial}, which runs Paddock as an observer of an existing ensemble. Used by the main
+ * thread.
+ */
 final class TrialDirectory {
 
-    /** The client addresses of the members, which the report queries for their zxids. */
+    /** The client addresses of the members, which {@code paddock trial report} queries for their zxids. */
     record Addresses(List<Server> servers, boolean tls) {}
 
     private static final String TLS = "tls ";

@@ -5,7 +5,10 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
 
-/** Chooses the observer's server ID. The ID's lowest byte is the first byte of its session IDs, so no member may share that byte. */
+/**
+ * Chooses the server ID of the observer that {@code paddock trial} runs. The ID's lowest byte is the first byte of its session IDs, so that
+ * byte must differ from the lowest byte of every member's ID.
+ */
 final class TrialId {
 
     /** Session IDs that begin with 255 mark containers and TTL znodes, and some ZooKeeper releases also reserve 254. */
@@ -16,7 +19,7 @@ final class TrialId {
 
     private TrialId() {}
 
-    /** Prefers a high ID, because a voter with a higher ID has to connect to the observer. */
+    /** Prefers a high ID, because any voter with a higher ID would have to reach the observer's election port. */
     static long choose(Ensemble members) throws IOException {
         for (long id = MAX; id > 0; id--) {
             if (nearMember(members, id, DISTANCE_MIN) == null) {

@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Queries the ensemble for its members, writes the observer's files, and prints the observer's client ports and authentication. Starts
- * nothing.
+ * {@code paddock trial init}: prepares a Paddock observer for a running ensemble. It queries the ensemble for its members, writes the
+ * observer's files, and prints the observer's client ports and authentication requirements. It does not start the observer.
  */
 @Command(name = "init", header = "Write the configuration of an observer for a running ensemble")
 final class TrialInit implements Subcommand {

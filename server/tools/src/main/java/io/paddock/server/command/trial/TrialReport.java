@@ -18,7 +18,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Evaluates a trial from the observer's metrics. It reports {@code VERIFIED} only if the latest digest has matched. Used by one thread. */
+/**
+ * Evaluates the metrics of the Paddock observer that {@code paddock trial} has attached to an existing ensemble. It reports
+ * {@code VERIFIED} only if the observer's tree matched the latest digest from the leader. Used by one thread.
+ */
 final class TrialReport {
 
     /** These refused requests get a response, so they are included in {@link Metric#OP_COUNT_TOTAL}. */
@@ -26,7 +29,7 @@ final class TrialReport {
             List.of(Metric.OP_COUNT_UNAUTHORIZED, Metric.OP_COUNT_UNIMPLEMENTED, Metric.OP_COUNT_REFUSED_OTHER);
 
     /** These refusals close the connection without a response. */
-    private static final List<Metric> CLOSINGS = List.of(
+    private static final List<Metric> DISCONNECTS = List.of(
             Metric.OP_COUNT_TOO_LONG,
             Metric.CONNECTION_REJECTED,
             Metric.UNSUCCESSFUL_HANDSHAKE,
@@ -55,7 +58,7 @@ final class TrialReport {
         addLag();
         addHeap();
         addRequests();
-        verdict = judge();
+        verdict = computeVerdict();
     }
 
     List<String> lines() {
@@ -70,7 +73,7 @@ final class TrialReport {
         return exit == Exit.OK && !warnings.isEmpty() ? Exit.WARNING : exit;
     }
 
-    private String judge() {
+    private String computeVerdict() {
         long latest = StatusParser.metric(name(Metric.TREE_DIGEST_RESULT), mntr);
         boolean sendsDigests = lag == null
                 || lag.leader().version().map(ZooKeeperVersion::hasDigests).orElse(true);
@@ -171,7 +174,7 @@ final class TrialReport {
                         ? "no requests, so this trial says nothing about your clients"
                         : served + " requests, " + sessions + (sessions == 1 ? " new session; " : " new sessions; ")
                                 + metric(Metric.OP_COUNT_FAILED) + " with an ordinary error such as NoNode");
-        String refused = Stream.concat(REFUSALS.stream(), CLOSINGS.stream())
+        String refused = Stream.concat(REFUSALS.stream(), DISCONNECTS.stream())
                 .filter(metric -> metric(metric) > 0)
                 .map(metric -> metric(metric) + " " + name(metric).replace("op_count_", ""))
                 .collect(Collectors.joining(", "));

@@ -20,7 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Collects the facts for a {@link TrialReport}. It opens no session, so it adds neither transactions nor requests to the result. */
+/**
+ * {@code paddock trial report}: queries the trial's observer and the ensemble, and prints a {@link TrialReport}. It opens no session, so
+ * its own queries do not appear in the counts of transactions and requests.
+ */
 @Command(name = "report", header = "Show whether the observer's tree matches, and what it has served")
 final class TrialReportCommand implements Subcommand {
 
@@ -69,8 +72,8 @@ final class TrialReportCommand implements Subcommand {
                         List.of(observer),
                         Status::report,
                         again -> List.of(probe.statusOf(address)));
-        // Read the metrics after measuring the lag: an observer that has caught up has applied every transaction that
-        // overlaps its snapshot.
+        // Read the metrics after measuring the lag. ZooKeeper's snapshots are fuzzy, so the digests may differ until
+        // the observer has caught up with the transactions that were applied while its snapshot was written.
         TrialReport report = new TrialReport(observer, lag, probe.ask(address, "mntr"));
         report.lines().forEach(terminal::println);
         return report.exit();

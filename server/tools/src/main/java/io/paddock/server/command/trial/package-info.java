@@ -1,5 +1,6 @@
 /**
- * {@code paddock trial}: configures an observer that a running ensemble does not list, and reports what that observer has seen.
+ * {@code paddock trial}: configures Paddock as an observer of a running ensemble, without changing that ensemble's member list. It then
+ * reports whether the observer's tree matches the leader's tree, and which requests the observer has served.
  *
  * <p>The commands change nothing outside the trial's directory. Each runs on the main thread of its own process.
  */

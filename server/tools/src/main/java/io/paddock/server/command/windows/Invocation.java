@@ -12,9 +12,9 @@ import java.util.Set;
  * A command line of {@code paddock.cmd}, split by the rules of {@code bin/paddock}.
  *
  * @param command the subcommand; empty if there is none
- * @param options the values of {@code --config} and of the connection's options, by their long names
+ * @param options the values of {@code --config} and of the connection options, by their long names
  * @param arguments the subcommand's other arguments
- * @param rest the arguments from {@code --} on, or the shell's command
+ * @param rest the arguments from {@code --} on, or the command that {@code paddock shell} is to run
  */
 record Invocation(String command, Map<String, String> options, List<String> arguments, List<String> rest) {
 

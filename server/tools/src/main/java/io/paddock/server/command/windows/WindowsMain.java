@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the program behind a {@code .cmd} script. Only a server is started as a separate process, so the user's arguments never have to be
- * quoted a second time. Used by the main thread.
+ * The main class of the Windows {@code .cmd} scripts. It runs each tool in this JVM, and starts a separate process only for a server. The
+ * user's arguments therefore never have to be quoted a second time. Used by the main thread.
  */
 public final class WindowsMain {
 
