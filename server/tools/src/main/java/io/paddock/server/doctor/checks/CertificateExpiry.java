@@ -32,7 +32,10 @@ public final class CertificateExpiry {
         }
     }
 
-    /** Checks the number of days that a server reports for all its stores. The number is negative while a store is unusable. */
+    /**
+     * Checks the number of days until the first certificate of a running server expires, as that server reports it. The number is negative
+     * while a key store or trust store is unusable.
+     */
     public static void checkDaysLeft(long days, Object subject, Report report) {
         if (days < 0) {
             report.blocker(

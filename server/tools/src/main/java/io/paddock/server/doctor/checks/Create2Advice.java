@@ -6,7 +6,11 @@ import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.remote.Status;
 import java.util.List;
 
-/** Recommends {@code paddock.keepCreate2InMulti} where it is useful and known to be safe (decision 0039). */
+/**
+ * Recommends {@code paddock.keepCreate2InMulti} where it is useful and known to be safe (decision 0039). With that setting, a Paddock
+ * leader logs a {@code create2} inside a multi as {@code create2}, so that ZooKeeper followers return its stat. Older ZooKeeper versions
+ * would skip such an operation.
+ */
 public final class Create2Advice {
 
     public static final String KEY = "paddock.keepCreate2InMulti";

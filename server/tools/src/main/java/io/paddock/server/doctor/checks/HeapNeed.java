@@ -3,7 +3,7 @@ package io.paddock.server.doctor.checks;
 import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.flow.MemoryBudget;
 
-/** Computes the heap that a tree needs, from the server's memory budget. */
+/** Computes the heap that a server needs for a data tree of a given size, according to the server's {@link MemoryBudget}. */
 public final class HeapNeed {
 
     private static final long STEP_BYTES = 64 << 20;

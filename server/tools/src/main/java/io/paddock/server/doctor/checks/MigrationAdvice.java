@@ -19,7 +19,7 @@ public final class MigrationAdvice {
         status.version().ifPresent(version -> reportMigration(version, status.server(), report));
     }
 
-    /** Adds nothing for 3.9.2 and later, which Paddock matches. */
+    /** Adds nothing for 3.9.2 and later, whose behavior Paddock matches. */
     private static void reportMigration(ZooKeeperVersion version, Object server, Report report) {
         String runs = "The server runs ZooKeeper " + version + ". ";
         if (version.isBefore3(5, 0)) {

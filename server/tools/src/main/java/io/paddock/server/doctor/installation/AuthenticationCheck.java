@@ -30,7 +30,7 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
 
     /**
      * Runs the checks with the server's properties and class loader. The JAAS check temporarily applies those properties to this process,
-     * so it runs only if they are {@code trusted}.
+     * so it runs only if {@code trusted} is true (see {@link RootTrust}).
      */
     static void run(ServerConfig config, Properties properties, boolean trusted, ClassLoader loader, Report report) {
         AuthenticationCheck check = new AuthenticationCheck(config, loader, report);

@@ -9,7 +9,10 @@ import io.paddock.server.doctor.report.Severity;
 import java.nio.file.Path;
 import java.util.Set;
 
-/** Converts the configuration parser's problems to findings. It omits the values, because a misspelled key can hold a secret. */
+/**
+ * Converts the configuration parser's problems to findings of the doctor's report. It omits the values, because a misspelled key can hold a
+ * secret.
+ */
 final class ConfigProblems {
 
     private static final Set<String> CLASS_KEYS = Set.of(

@@ -34,7 +34,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Runs the server's own directory checks, and then its recovery on a {@link ReadOnlyDisk}.
+ * Checks whether Paddock can load an installation's data. It runs the server's own directory checks, and then the server's recovery code on
+ * a {@link ReadOnlyDisk}.
  *
  * <p>A running server appends to the log and purges files during the check, which can look like corruption. A failure is therefore reported
  * only if the next attempt fails in the same way, and no file was added or removed in between.
@@ -50,7 +51,10 @@ final class DataCheck {
     private final boolean isRunning;
     private final Report report;
 
-    /** True if the latest {@link #load} found a voter without data, which would check the other voters before it votes. */
+    /**
+     * True if the latest {@link #load} found that this server is a voter without data. Such a server does not vote while another voter has
+     * data.
+     */
     private boolean isEmptyVoter;
 
     /** @param isRunning true to skip the lock check, because a running server holds the lock on its directories */
@@ -197,11 +201,11 @@ final class DataCheck {
             EpochFiles.Epochs epochs = new EpochFiles(disk, directories.snapshots()).load(state.lastZxid());
             RecoveryId recovery = RecoveryMark.recovery(state.tree());
             if (recovery.hasServed(epochs.current()) && !isRunning) {
-                reportFence(recovery, state.shortened());
+                reportRecoveredData(recovery, state.shortened());
             }
         }
         isEmptyVoter = state.fresh();
-        if (state.shortened() && !isRunning) { // A running server advances the mark while we read the log.
+        if (state.shortened() && !isRunning) { // A running server updates its FsyncMark while the log is read.
             reportWithheldVote(state.lastZxid());
         }
         if (state.statistics().digestMismatches() > 0) {
@@ -218,8 +222,11 @@ final class DataCheck {
         return new DataSize(tree.size(), tree.heapBytes(), TreeSize.of(tree));
     }
 
-    /** The local files do not show the other voters' data, so this is a warning only if the data is evidently a copy. */
-    private void reportFence(RecoveryId recovery, boolean isCopy) {
+    /**
+     * Reports that the data comes from {@code paddock recover}. Voters with older data will not vote together with this server. The local
+     * files do not show which data the other voters have, so this is a warning only if the data is evidently a copy.
+     */
+    private void reportRecoveredData(RecoveryId recovery, boolean isCopy) {
         report.add(
                 isCopy ? Severity.WARNING : Severity.NOTE,
                 Check.DATA,
@@ -242,7 +249,7 @@ final class DataCheck {
                         + ". See docs/runbooks/corrupt-data.md#the-end-of-the-log-is-missing.");
     }
 
-    /** An incomplete snapshot is normal: the server may be writing it. */
+    /** Warns if a snapshot that the recovery has skipped is corrupt. An incomplete snapshot is normal, because the server may be writing it. */
     private void checkSkipped(SnapshotFile snapshot) {
         try {
             if (snapshot.looksComplete(disk)) {

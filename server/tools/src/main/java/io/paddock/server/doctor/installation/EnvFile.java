@@ -23,12 +23,12 @@ final class EnvFile {
             Pattern.compile("\\$(?:([A-Za-z_]\\w*+)|\\{([A-Za-z_]\\w*+)(?:(:?-)([^$`{}\"'\\\\]*+))?})");
     private static final Set<String> OPENERS = Set.of("if", "case", "for", "while", "until", "{");
     private static final Set<String> CLOSERS = Set.of("fi", "esac", "done", "}");
-    private static final Set<String> CONTINUERS = Set.of("then", "else", "do");
+    private static final Set<String> COMMAND_PREFIXES = Set.of("then", "else", "do");
 
     private final String text;
     private final Map<String, String> variables;
     private final Set<Integer> skippedLines = new TreeSet<>();
-    private int at;
+    private int position;
     private int line = 1;
 
     /** The number of open compound commands. */
@@ -42,7 +42,7 @@ final class EnvFile {
     /** Applies the file's assignments to the variables, and returns the lines that it could not evaluate. */
     static Set<Integer> apply(String text, Map<String, String> variables) {
         EnvFile file = new EnvFile(text, variables);
-        while (file.at < file.text.length()) {
+        while (file.position < file.text.length()) {
             file.statement();
         }
         return file.skippedLines;
@@ -54,9 +54,9 @@ final class EnvFile {
         boolean first = true;
         while (hasWord()) {
             int startLine = line;
-            Matcher assignment = ASSIGNMENT.matcher(text).region(at, text.length());
+            Matcher assignment = ASSIGNMENT.matcher(text).region(position, text.length());
             if (!command && assignment.lookingAt()) {
-                at = assignment.end();
+                position = assignment.end();
                 String name = assignment.group(1);
                 String value = (assignment.group(2).isEmpty() ? "" : variables.getOrDefault(name, "")) + word();
                 if (depth > 0 || value.length() > VALUE_CHARS_MAX) {
@@ -78,24 +78,24 @@ final class EnvFile {
                     depth = Math.max(0, depth - 1);
                 }
             }
-            first = CONTINUERS.contains(word);
+            first = COMMAND_PREFIXES.contains(word);
         }
     }
 
     /** Skips blanks and comments. At the end of a statement it consumes the separator and returns false. */
     private boolean hasWord() {
-        while (at < text.length()) {
-            char c = text.charAt(at);
+        while (position < text.length()) {
+            char c = text.charAt(position);
             if (c == '\n' || c == ';') {
                 next();
                 return false;
             } else if (c == '#') {
-                int end = text.indexOf('\n', at);
-                at = end < 0 ? text.length() : end;
+                int end = text.indexOf('\n', position);
+                position = end < 0 ? text.length() : end;
             } else if (c == ' ' || c == '\t') {
-                at++;
-            } else if (text.startsWith("\\\n", at)) {
-                at++;
+                position++;
+            } else if (text.startsWith("\\\n", position)) {
+                position++;
                 next();
             } else {
                 return true;
@@ -108,7 +108,7 @@ final class EnvFile {
         StringBuilder word = new StringBuilder();
         int startLine = line;
         char quote = 0;
-        while (at < text.length() && (quote != 0 || " \t\n;".indexOf(text.charAt(at)) < 0)) {
+        while (position < text.length() && (quote != 0 || " \t\n;".indexOf(text.charAt(position)) < 0)) {
             char c = next();
             if (c == quote) {
                 quote = 0;
@@ -116,7 +116,7 @@ final class EnvFile {
                 word.append(c);
             } else if (quote == 0 && (c == '\'' || c == '"')) {
                 quote = c;
-            } else if (c == '\\' && at < text.length()) {
+            } else if (c == '\\' && position < text.length()) {
                 char escaped = next();
                 if (quote != 0 && "$`\"\\\n".indexOf(escaped) < 0) {
                     word.append(c);
@@ -138,9 +138,9 @@ final class EnvFile {
     }
 
     private String substitution(char sign) {
-        Matcher variable = VARIABLE.matcher(text).region(at - 1, text.length());
+        Matcher variable = VARIABLE.matcher(text).region(position - 1, text.length());
         if (variable.lookingAt()) {
-            while (at < variable.end()) {
+            while (position < variable.end()) {
                 next();
             }
             String value = variables.get(variable.group(variable.group(1) == null ? 2 : 1));
@@ -150,9 +150,9 @@ final class EnvFile {
         skippedLines.add(line);
         if (sign == '`') {
             skipTo(sign, sign);
-        } else if (text.startsWith("(", at)) {
+        } else if (text.startsWith("(", position)) {
             skipTo(next(), ')');
-        } else if (text.startsWith("{", at)) {
+        } else if (text.startsWith("{", position)) {
             skipTo(next(), '}');
         }
         return "";
@@ -160,14 +160,14 @@ final class EnvFile {
 
     private void skipTo(char opener, char closer) {
         int open = 1;
-        while (open > 0 && at < text.length()) {
+        while (open > 0 && position < text.length()) {
             char c = next();
             open += c == closer ? -1 : c == opener ? 1 : 0;
         }
     }
 
     private char next() {
-        char c = text.charAt(at++);
+        char c = text.charAt(position++);
         if (c == '\n') {
             line++;
         }

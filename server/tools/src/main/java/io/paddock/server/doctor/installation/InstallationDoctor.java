@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 
-/** Runs all checks on the files of one server. */
+/** Runs all checks of {@code paddock doctor} on the files of one server. */
 public final class InstallationDoctor {
 
     static final String READABLE = "Run zkDoctor.sh as the server's user, and make the file readable for that user.";

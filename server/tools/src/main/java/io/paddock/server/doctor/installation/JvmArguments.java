@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
 public final class JvmArguments {
 
     private static final String OPTIONS_FILE = "-XX:VMOptionsFile=";
-    private static final Pattern WORD = Pattern.compile("\\S+");
+    private static final Pattern ARGUMENT = Pattern.compile("\\S+");
 
     private JvmArguments() {}
 
     /** Splits at white space and ignores quotes, as the scripts do with their variables. */
     public static List<String> split(String text) {
-        return WORD.matcher(text).results().map(MatchResult::group).toList();
+        return ARGUMENT.matcher(text).results().map(MatchResult::group).toList();
     }
 
     /** Splits at white space and honors quotes, as the JVM does with its own environment variables. */
@@ -29,8 +29,8 @@ public final class JvmArguments {
     }
 
     private static List<String> splitQuoted(String text, boolean isArgumentFile) {
-        List<String> words = new ArrayList<>();
-        StringBuilder word = new StringBuilder();
+        List<String> arguments = new ArrayList<>();
+        StringBuilder argument = new StringBuilder();
         char quote = 0;
         boolean inComment = false;
         for (int i = 0; i <= text.length(); i++) {
@@ -40,35 +40,35 @@ public final class JvmArguments {
             } else if (quote != 0 && c == quote) {
                 quote = 0;
             } else if (quote != 0 && c == '\\' && isArgumentFile && i + 1 < text.length()) {
-                i = unescape(text, i + 1, word);
+                i = unescape(text, i + 1, argument);
             } else if (quote != 0 && i < text.length()) {
-                word.append(c);
+                argument.append(c);
             } else if (c == '"' || c == '\'') {
                 quote = c;
             } else if (c == '#' && isArgumentFile) {
                 inComment = true;
-                word.setLength(0);
+                argument.setLength(0);
             } else if (!Character.isWhitespace(c)) {
-                word.append(c);
-            } else if (!word.isEmpty()) {
-                words.add(word.toString());
-                word.setLength(0);
+                argument.append(c);
+            } else if (!argument.isEmpty()) {
+                arguments.add(argument.toString());
+                argument.setLength(0);
             }
         }
-        return words;
+        return arguments;
     }
 
     /**
      * Appends the escape sequence after a backslash in quotes, and returns the index of its last character. A backslash before a line break
      * joins the two lines.
      */
-    private static int unescape(String text, int at, StringBuilder word) {
+    private static int unescape(String text, int at, StringBuilder argument) {
         char c = text.charAt(at);
         if (c == '\n' || c == '\r') {
             return text.length() - text.substring(at).stripLeading().length() - 1;
         }
         int control = "nrtf".indexOf(c);
-        word.append(control < 0 ? c : "\n\r\t\f".charAt(control));
+        argument.append(control < 0 ? c : "\n\r\t\f".charAt(control));
         return at;
     }
 

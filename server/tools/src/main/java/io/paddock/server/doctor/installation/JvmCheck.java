@@ -39,10 +39,14 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
 
     private static final Pattern JAVA_VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"((\\d{1,4})[^\"]*)");
 
-    /** Agents and most properties. These properties are irrelevant to the JVM or start the JMX agent, and they may hold secrets. */
+    /**
+     * Matches the flags that neither step passes: agents and most system properties. These properties are irrelevant to the JVM or start
+     * the JMX agent, and they may hold secrets.
+     */
     private static final Pattern NEVER_PASSED =
             Pattern.compile("(?s)(-javaagent:|-agentlib:|-agentpath:|-Xrun|-D(?!java\\.)).*");
 
+    /** Matches the flags that step 1 parses, but that step 2 omits. */
     private static final Pattern ONLY_PARSED = Pattern.compile(
             "(?s)(-D(?!java\\.security\\.manager=allow$)|-Xlog|-Xshare:dump|-XX:\\+AutoCreateSharedArchive|-XX:(?![+-]|\\w+=-?[\\d.]+[kmgtKMGT]?$)"
                     // These flags compete for the running server's memory, open a socket, wait, or write outside the
@@ -98,7 +102,7 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
                     "Set JAVA_HOME to Java 17 or newer.");
             return true;
         } catch (IOException | InvalidPathException unknown) {
-            return false; // An old Java fails to load the main class.
+            return false; // A later step detects an old Java, which fails to load the main class.
         }
     }
 

@@ -130,7 +130,10 @@ record JvmFileCheck(ServerJvm jvm, ServerConfig config, Report report) {
         }
     }
 
-    /** Remote JMX authenticates by default. Another configuration file may change any of these properties. */
+    /**
+     * Checks the password and access files of remote JMX, which requires authentication by default. Skips the check if there is a JMX
+     * configuration file, because that file may override any of these properties.
+     */
     private void jmx(Properties properties) {
         if (properties.getProperty(ServerJvm.JMX + "port") == null
                 || !Boolean.parseBoolean(properties.getProperty(ServerJvm.JMX + "authenticate", "true"))

@@ -61,7 +61,10 @@ import java.util.function.Function;
  */
 final class LogbackDryRun {
 
-    /** These elements would have side effects in or outside this process. The first would print Logback's status and watch the file. */
+    /**
+     * The elements that are ignored, because they would have side effects. {@code ConfigurationModel}, for example, would print Logback's
+     * status and watch the file.
+     */
     private static final List<Class<? extends Model>> NOT_APPLIED = List.of(
             ConfigurationModel.class,
             ConversionRuleModel.class,
@@ -191,7 +194,8 @@ final class LogbackDryRun {
                     (logs, state) -> state.peekObject() instanceof Appender
                             ? new NOPModelHandler(logs)
                             : new StubAppenderHandler(logs));
-            // Any other parent is a stub appender or the context, whose child elements could open files.
+            // Apply nested elements only inside a condition or a definer. Inside a stub appender or the context, they
+            // could open files.
             processor.addHandler(
                     ImplicitModel.class,
                     (logs, state) -> state.peekObject() instanceof PropertyCondition

@@ -35,10 +35,10 @@ final class LogbackFileCheck {
     private final Report report;
 
     /** The appenders that are referenced but never created, each with the file of its first reference. */
-    private final Map<String, File> lostAppenders = new LinkedHashMap<>();
+    private final Map<String, File> missingAppenders = new LinkedHashMap<>();
 
-    /** True after a finding that may be the cause of lost appenders. */
-    private boolean isExplained;
+    /** True once a blocker has been reported. It may be the cause of missing appenders, so those are not reported separately. */
+    private boolean hasBlocker;
 
     private LogbackFileCheck(LogbackDryRun run, ClassLoader loader, Report report) {
         this.run = run;
@@ -74,7 +74,7 @@ final class LogbackFileCheck {
                 block(file, status.getMessage() + ", so Logback would ignore that file.", "Correct its syntax.");
             }
         }
-        if (isExplained) {
+        if (hasBlocker) {
             return;
         } else if (!run.unevaluated().isEmpty()) {
             report.skip(
@@ -86,8 +86,8 @@ final class LogbackFileCheck {
             return;
         }
         String unwritten = unwrittenLog();
-        lostAppenders.forEach((name, place) -> reportLostAppender(name, place, unwritten));
-        if (lostAppenders.isEmpty() && unwritten != null) {
+        missingAppenders.forEach((name, place) -> reportMissingAppender(name, place, unwritten));
+        if (missingAppenders.isEmpty() && unwritten != null) {
             report.warning(
                     Check.LOGGING,
                     file,
@@ -114,7 +114,7 @@ final class LogbackFileCheck {
                     "Keep only the branch that applies. Or replace the attribute with a <condition> element before"
                             + " the <if>, such as ch.qos.logback.core.boolex.PropertyEqualityCondition.");
         } else if (element instanceof AppenderRefModel reference && !run.hasCreated(run.value(reference.getRef()))) {
-            lostAppenders.putIfAbsent(run.value(reference.getRef()), file);
+            missingAppenders.putIfAbsent(run.value(reference.getRef()), file);
         } else if (element instanceof AppenderModel appender) {
             checkLogFile(appender, file);
         }
@@ -158,7 +158,7 @@ final class LogbackFileCheck {
                 : DataDirs.isWritableOrCreatable(log.getParentFile().toPath());
     }
 
-    private void reportLostAppender(String name, File file, String unwritten) {
+    private void reportMissingAppender(String name, File file, String unwritten) {
         String collision = run.loggers().getStatusManager().getCopyOfStatusList().stream()
                 .map(Status::getMessage)
                 .filter(message -> message.startsWith("In appender [" + name + "]"))
@@ -186,7 +186,7 @@ final class LogbackFileCheck {
     }
 
     private void block(File file, String message, String remedy) {
-        isExplained = true;
+        hasBlocker = true;
         report.blocker(Check.LOGGING, file, message, remedy);
     }
 }

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Whether the server of the checked configuration is running. If it is, ports in use and locked directories are expected. */
+/** Whether the server whose configuration the doctor checks is running. If it is, ports in use and locked directories are expected. */
 enum OwnServer {
     STOPPED,
     /** A ZooKeeper server that is to be replaced, or a server whose product is unknown. */
@@ -55,7 +55,10 @@ enum OwnServer {
         }
     }
 
-    /** Finds a server that is still loading its data, or whose client port refuses this check. */
+    /**
+     * Returns true if a server process runs with this configuration file. This detects a server that is still loading its data, or that
+     * refuses the doctor's connection.
+     */
     private static boolean hasProcess(Path file) {
         if (!Platform.LINUX) { // macOS shows the arguments of this user's processes. Windows shows none.
             return ProcessHandle.allProcesses()

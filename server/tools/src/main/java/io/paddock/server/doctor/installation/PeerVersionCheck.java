@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 
-/** Queries this server and the other members for their versions, which no file records. */
+/** Checks the versions of this server and of the other members. No file records them, so the running servers are queried. */
 final class PeerVersionCheck {
 
     private static final String REMEDY = "While the servers run, run zkDoctor.sh with their connect string.";

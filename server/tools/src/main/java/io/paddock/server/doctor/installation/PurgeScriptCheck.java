@@ -15,8 +15,9 @@ import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import java.io.IOException;
 
 /**
- * Warns if a purge script that keeps only the newest logs could delete a log that the next start needs. The doctor cannot detect such a
- * script. If the operator has enabled autopurge, a script is unlikely, so the findings are only notes.
+ * Some operators purge with their own script, which keeps only a fixed number of the newest logs. This check warns if such a script could
+ * delete a log that the next start needs. The doctor cannot detect whether a script is in use. If the operator has enabled autopurge, a
+ * script is unlikely, so the findings are only notes.
  */
 final class PurgeScriptCheck {
 

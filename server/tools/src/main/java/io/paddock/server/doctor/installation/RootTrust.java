@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Prevents root from using a Java installation or JVM flags that another user controls, because both can run arbitrary code. */
+/**
+ * Prevents the doctor, when it runs as root, from using a Java installation or JVM flags that another user controls. Both can run arbitrary
+ * code.
+ */
 final class RootTrust {
 
     private static final int LINKS_MAX = 40;
@@ -71,7 +74,7 @@ final class RootTrust {
         }
     }
 
-    /** Returns the first part of the path, or of a link's target, that another user can change. Null if there is none. */
+    /** Returns the first part of the path, or of a symbolic link's target, that another user can change. Null if there is none. */
     private static Path changeablePart(Path path, int links) throws IOException {
         Path part = path.getRoot();
         boolean shared = false;

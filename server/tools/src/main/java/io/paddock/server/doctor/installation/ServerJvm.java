@@ -39,7 +39,7 @@ public final class ServerJvm {
 
     private ServerJvm(Map<String, String> environment) {
         this.variables = new HashMap<>(environment);
-        // The script renames these, so that they do not apply to this JVM.
+        // bin/paddock adds the prefix SERVER_ to these variables, so that they do not apply to the doctor's own JVM.
         for (String name : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
             variables.putIfAbsent(name, environment.getOrDefault("SERVER_" + name, ""));
         }
@@ -150,7 +150,7 @@ public final class ServerJvm {
                         : System.getProperty("java.home"));
     }
 
-    /** Returns a new copy of the {@code -D} flags. */
+    /** Returns the system properties that the {@code -D} flags set, as a new object. */
     Properties properties() {
         Properties properties = new Properties();
         for (String flag : flags) {

@@ -19,7 +19,10 @@ import java.nio.file.Path;
 /** Compares the size of the data with the limits that Paddock would derive from this heap and these disks. */
 final class SpaceCheck {
 
-    /** Even without a reserve, a start writes a lock file, epoch files and a log. */
+    /**
+     * The minimum free disk space. Even if no disk space is configured as a reserve, a starting server must write a lock file, epoch files
+     * and a log.
+     */
     private static final long START_BYTES = 64 << 10;
 
     private SpaceCheck() {}

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds settings that a distribution's own scripts pass to ZooKeeper, but that Paddock's scripts would not read. */
+/** Finds settings that the scripts of a Linux distribution or vendor pass to ZooKeeper, but that Paddock's scripts would not read. */
 final class UnreadFiles {
 
     private static final String SHELL_FILES = "environment|.*\\.env|.*[-.]env\\.sh";

@@ -10,10 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Collects the results of one run. Used by one thread. */
+/** Collects the findings of one run of {@code paddock doctor}. Used by one thread. */
 public final class Report {
 
-    /** A mistake such as a missing line break can put a secret's whole line into another key's value, which a message then quotes. */
+    /**
+     * Matches secrets, which are hidden in all messages. After a mistake such as a missing line break, the line with a secret can become
+     * part of another key's value, and a message may quote that value.
+     */
     private static final Pattern SECRET = Pattern.compile("(?i)((?:passw|secret|superDigest)\\w{0,20}=).*");
 
     /** A check that did not run, and how to enable it. */

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 /** Formats a report as human-readable text. */
 public final class ReportText {
 
-    /** File names, znode names and responses could otherwise forge a line or control the terminal. */
+    /** Matches the characters that are escaped. File names, znode names and responses could otherwise forge a line or control the terminal. */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]");
 
     private ReportText() {}

@@ -25,7 +25,7 @@ record DataComparison(Probe probe, Report report) {
     private static final long POLL_MS = 100;
 
     /**
-     * {@code srvr} reads the zxid and the count at different moments, so a difference is reported only if it is stable for this many
+     * {@code srvr} reads the zxid and the node count at different moments, so a difference is reported only if it is stable for this many
      * rounds.
      */
     private static final int ROUNDS_TO_CONFIRM = 4;

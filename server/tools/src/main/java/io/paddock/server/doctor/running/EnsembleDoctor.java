@@ -146,14 +146,14 @@ public final class EnsembleDoctor {
                 report.skip(Check.AVAILABILITY, status.server(), status.problem(), NAME_ALL);
             }
         }
-        long asked =
+        long queried =
                 found.list().stream().filter(member -> member.status() != null).count();
         int size = found.ensemble() == null ? 0 : found.ensemble().peers().size();
-        if (asked < size && !serving.isEmpty()) {
+        if (queried < size && !serving.isEmpty()) {
             report.skip(
                     Check.AVAILABILITY,
                     "ensemble",
-                    "Only " + asked + " of the " + size + " servers have a known client port.",
+                    "Only " + queried + " of the " + size + " servers have a known client port.",
                     NAME_ALL);
         }
     }

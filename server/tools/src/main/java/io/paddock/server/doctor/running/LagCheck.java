@@ -26,7 +26,7 @@ final class LagCheck {
         Lag<Status> lag = probe.lag(
                 leaders.get(0).address(),
                 servers.stream().map(RunningServer::status).toList());
-        long goal = lag.leader().zxid();
+        long leaderZxid = lag.leader().zxid();
         List<Status> behind = lag.stuck();
         for (Status status : behind) {
             report.warning(
@@ -34,7 +34,7 @@ final class LagCheck {
                     status.server(),
                     status.isServing()
                             ? "The server is at zxid " + Zxid.toHex(status.zxid())
-                                    + ", and has not reached the leader's " + Zxid.toHex(goal) + " within "
+                                    + ", and has not reached the leader's " + Zxid.toHex(leaderZxid) + " within "
                                     + Lag.CATCH_UP.toMillis() + " ms."
                             : "The server stopped serving during the check. " + status.problem(),
                     "Check its disk, its garbage collection and its network to the leader. See docs/runbooks/slow-writes.md.");

@@ -91,18 +91,24 @@ final class MembershipCheck {
         }
     }
 
-    /** Omits what may differ in a correct ensemble: client addresses, and a wildcard in a server's own line. */
+    /**
+     * Returns the member list as text for a comparison. Ignores the differences that a correct ensemble may have: client addresses, and a
+     * wildcard address in a server's own line.
+     */
     private static String comparable(Ensemble members, List<RunningServer> servers) {
         List<String> lines = new ArrayList<>();
         for (Peer peer : members.peers()) {
             String line = EnsembleText.line(new Peer(
-                    peer.sid(), named(members, servers).peer(peer.sid()).addresses(), peer.voter(), null));
+                    peer.sid(),
+                    withResolvedWildcards(members, servers).peer(peer.sid()).addresses(),
+                    peer.voter(),
+                    null));
             lines.add(peer.sid() + "=" + line.toLowerCase(Locale.ROOT));
         }
         return lines + (members.groups().isEmpty() ? "" : " " + members.groups() + " weights " + members.weights());
     }
 
-    private static Ensemble named(Ensemble members, List<RunningServer> servers) {
+    private static Ensemble withResolvedWildcards(Ensemble members, List<RunningServer> servers) {
         return servers.stream()
                 .map(RunningServer::members)
                 .filter(Objects::nonNull)

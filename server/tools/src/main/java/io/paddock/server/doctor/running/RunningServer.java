@@ -16,10 +16,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The responses of one serving server. A map is empty if the server does not allow the corresponding four-letter command.
+ * The responses of one running server to the doctor's four-letter commands. A map is empty if the server does not allow the corresponding
+ * four-letter command.
  *
  * @param members null if {@code conf} is not allowed, or the server is standalone
- * @param space the response to Paddock's {@code used}; empty for ZooKeeper
+ * @param space the heap and disk usage from Paddock's four-letter command {@code used}; empty for ZooKeeper
  */
 record RunningServer(
         Member member,
@@ -34,17 +35,17 @@ record RunningServer(
     static RunningServer query(Member member, Probe probe, Report report) {
         Status status = member.status();
         Space space = status.isPaddock() ? StatusParser.used(probe.askIfAllowed(status.server(), "used")) : Space.NONE;
-        String conf = ask(probe, status, "conf", Check.CONFIG_MISMATCH, "Its configuration was not compared.", report);
+        String conf = send(probe, status, "conf", Check.CONFIG_MISMATCH, "Its configuration was not compared.", report);
         String metrics =
-                ask(probe, status, "mntr", Check.FSYNC, "Its fsync time and other metrics are unknown.", report);
+                send(probe, status, "mntr", Check.FSYNC, "Its fsync time and other metrics are unknown.", report);
         String environment = !space.resources().isEmpty()
                 ? ""
-                : ask(probe, status, "envi", Check.HEAP, "Its heap size is unknown.", report);
+                : send(probe, status, "envi", Check.HEAP, "Its heap size is unknown.", report);
         return new RunningServer(
                 member, pairs(conf), StatusParser.membership(conf), pairs(metrics), pairs(environment), space);
     }
 
-    private static String ask(
+    private static String send(
             Probe probe, Status status, String command, Check check, String consequence, Report report) {
         try {
             return probe.ask(status.server(), command);
@@ -78,12 +79,15 @@ record RunningServer(
         return status().isPaddock();
     }
 
-    /** Earlier Paddock releases show a drain only in {@code mntr}. */
+    /** Returns true if {@code paddock drain} has made the server refuse sessions. Earlier Paddock releases report that only in {@code mntr}. */
     boolean isDrained() {
         return member.isDrained() || metric("server_drained") == 1;
     }
 
-    /** False for ZooKeeper, and for Paddock releases that have neither space limits nor paged child lists. */
+    /**
+     * Returns true if the server reports its heap and disk usage. False for ZooKeeper, and for earlier Paddock releases that have neither
+     * space limits nor paged child lists.
+     */
     boolean reportsSpace() {
         return !space.resources().isEmpty();
     }

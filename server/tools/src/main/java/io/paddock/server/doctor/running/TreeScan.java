@@ -21,10 +21,10 @@ import java.util.function.Consumer;
 /**
  * Reads the stat of every znode, the child list of every parent and the top-level ACLs. It never reads data. Used once, by one thread.
  *
- * <p>ZooKeeper builds each response in its heap, no matter how many are waiting to be sent. Each request is therefore charged the size of
- * its path and of its largest possible response, and the total in flight stays within {@link #BYTES_IN_FLIGHT_MAX}. A request that costs
- * more is sent on its own. A stat has a fixed size. The size of a child list or an ACL is not known in advance, so each is charged
- * {@code jute.maxbuffer}, or the largest response so far if that is more.
+ * <p>ZooKeeper builds each response in its heap, no matter how many are waiting to be sent. The scan therefore assigns each request a cost:
+ * the size of its path plus the size of its largest possible response. The total cost of the requests in flight stays within
+ * {@link #BYTES_IN_FLIGHT_MAX}. A request that costs more is sent on its own. A stat has a fixed size. The size of a child list or an ACL
+ * is not known in advance, so it is assumed to be {@code jute.maxbuffer}, or the largest response so far if that is more.
  *
  * <p>The scan is depth-first, so its memory grows with the child lists along one path and not with the tree.
  */
@@ -42,19 +42,22 @@ final class TreeScan {
     private static final int USUAL_NAME_BYTES = 64;
 
     /** The heap that this process needs for one child name: its string, and its share of the response. */
-    private static final int HELD_NAME_BYTES = 128;
+    private static final int BUFFERED_NAME_BYTES = 128;
 
     private static final int TOP_LEVEL_ACLS_MAX = 10_000;
 
-    private sealed interface Work permits Names, Listing, AclOf {}
+    private sealed interface Work permits Names, Listing, AclRead {}
 
-    /** The children from index {@code next} on, whose stat is still to be read. */
+    /** The children of a znode. The stats of the children from index {@code next} on have not been requested yet. */
     private record Names(String parent, List<String> names, int next) implements Work {}
 
-    /** A child list to read. For a later page, {@code cursor} is set and {@code bytes} is the size of the earlier pages. */
+    /**
+     * A child list to read. Paddock returns a long list in pages. For every page but the first, {@code cursor} is set and {@code bytes} is
+     * the size of the earlier pages.
+     */
     private record Listing(String path, int count, ChildPage.Cursor cursor, long bytes) implements Work {}
 
-    private record AclOf(String path) implements Work {}
+    private record AclRead(String path) implements Work {}
 
     /** A request in flight. {@code response} completes with the handler that the scanning thread must run. */
     private record Request(long bytes, CompletableFuture<Runnable> response, Consumer<ClientException> onFailure) {}
@@ -71,7 +74,7 @@ final class TreeScan {
     private String root;
     private long bytesInFlight;
     private long largestResponseBytes;
-    private long heldNames;
+    private long bufferedNames;
     private long topLevelZnodes;
 
     TreeScan(Client client, boolean hasPages, int maxBufferBytes, ZnodeChecks checks) {
@@ -153,7 +156,7 @@ final class TreeScan {
 
     private void walk() throws InterruptedException {
         while (!stack.isEmpty() || !inFlight.isEmpty()) {
-            long bytes = stack.isEmpty() ? 0 : charge(stack.peek());
+            long bytes = stack.isEmpty() ? 0 : cost(stack.peek());
             boolean fits = inFlight.size() < REQUESTS_IN_FLIGHT_MAX && bytesInFlight + bytes <= BYTES_IN_FLIGHT_MAX;
             if (!stack.isEmpty() && (fits || inFlight.isEmpty())) {
                 send(stack.pop(), bytes);
@@ -163,13 +166,13 @@ final class TreeScan {
         }
     }
 
-    private long charge(Work work) {
+    private long cost(Work work) {
         if (work instanceof Names names) {
             return requestBytes(names.parent()) + maxUtf8Bytes(names.names().get(names.next()));
         } else if (work instanceof Listing listing) {
             return requestBytes(listing.path()) + Math.max(largestResponseBytes, estimatedBytes(listing));
         }
-        return requestBytes(((AclOf) work).path()) + largestResponseBytes;
+        return requestBytes(((AclRead) work).path()) + largestResponseBytes;
     }
 
     private long estimatedBytes(Listing listing) {
@@ -189,7 +192,7 @@ final class TreeScan {
             sendStat(names, bytes);
         } else if (work instanceof Listing listing) {
             sendListing(listing, bytes);
-        } else if (work instanceof AclOf acl) {
+        } else if (work instanceof AclRead acl) {
             track(
                     bytes,
                     client.getAcl(acl.path()),
@@ -215,11 +218,11 @@ final class TreeScan {
         if (names.next() + 1 < names.names().size()) {
             stack.push(new Names(names.parent(), names.names(), names.next() + 1));
         } else {
-            heldNames -= names.names().size();
+            bufferedNames -= names.names().size();
         }
         // ZooKeeper and Paddock both create /zookeeper with an open ACL.
         if (names.parent().equals(root) && !path.equals("/zookeeper") && ++topLevelZnodes <= TOP_LEVEL_ACLS_MAX) {
-            stack.push(new AclOf(path));
+            stack.push(new AclRead(path));
         }
         track(
                 bytes,
@@ -232,7 +235,7 @@ final class TreeScan {
         if (estimatedBytes(listing) > Math.max(BYTES_IN_FLIGHT_MAX, maxBufferBytes)) {
             omit(listing, aboveBudget);
         } else if (!hasPages
-                && (heldNames + listing.count()) * HELD_NAME_BYTES >= HeapBudget.SHARES.heapBytes() / 4 * 3) {
+                && (bufferedNames + listing.count()) * BUFFERED_NAME_BYTES >= HeapBudget.SHARES.heapBytes() / 4 * 3) {
             omit(listing, tooLong);
         } else {
             track(
@@ -287,7 +290,7 @@ final class TreeScan {
 
     private void onPage(Listing listing, ChildPage page) {
         long pageBytes = listBytes(page.names());
-        // A long list that stayed within its own estimate must not raise the charge for short lists.
+        // A long list that stayed within its own estimate must not raise the assumed size of short lists.
         if (pageBytes > estimatedBytes(listing)) {
             onResponseBytes(pageBytes);
         }
@@ -298,7 +301,7 @@ final class TreeScan {
         }
         if (!page.names().isEmpty()) {
             stack.push(new Names(listing.path(), page.names(), 0));
-            heldNames += page.names().size();
+            bufferedNames += page.names().size();
         }
     }
 

@@ -57,8 +57,8 @@ final class ZnodeChecks {
                     path,
                     "The data takes " + ofMaxBuffer(stat.dataLength()) + "."));
         }
-        // A stat's cversion is twice the counter minus the children, and may have wrapped. /zookeeper/config has no
-        // counter.
+        // A stat's cversion is twice the sequence counter minus the number of children, and may have overflowed.
+        // /zookeeper/config has no counter.
         int counter = (stat.cversion() + stat.numChildren()) >>> 1;
         if (counter >= NEAR_SHARE * Integer.MAX_VALUE && !(path + "/").startsWith("/zookeeper/")) {
             sequences.add(new Hit(
