@@ -21,21 +21,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Sends admin commands to one server, over the first route that accepts the caller. Thread-safe. Its exception messages are written for the
- * user.
+ * Sends admin commands to one server. A command can be sent over HTTP or over the client port; each of these transports is an
+ * {@link AdminRoute}. The client tries the routes in order until one accepts the caller. Thread-safe. Its exception messages are written
+ * for the user.
  *
  * @param url the server's address or URL, for messages
- * @param target null if the user specified the URL
+ * @param target the server that the commands are meant for; null if the user specified the URL
  */
 public record AdminClient(String url, List<AdminRoute> routes, AdminTarget target) {
 
     /** Handles one JSON object of a streamed response. */
     public interface RecordHandler {
-        /** Returns false to end the response early. */
+        /** Returns false to stop reading the response. */
         boolean accept(Map<String, Object> fields) throws IOException;
     }
 
-    /** Every route has failed or has refused the caller, so the command has not run. */
+    /** Thrown if every route has failed or has refused the caller, so the command has not run. */
     public static final class NoRoute extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -47,8 +48,8 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
     public static final String DEFAULT_PATH = "/commands";
 
     /**
-     * The read timeout, and also the limit for a whole response that is not streamed. A drain takes up to 15 s, and may have to wait for
-     * other commands.
+     * The read timeout, and also the limit for a whole response that is not streamed. The {@code drain} command takes up to 15 s, and may
+     * have to wait for other commands.
      */
     static final Duration RESPONSE_LIMIT = Duration.ofSeconds(90);
 
@@ -56,7 +57,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
     private static final int RECORD_BYTES_MAX = 64 << 20;
 
     /** Matches the AdminServer's error if the server accepts only schemes that use no password. */
-    private static final Pattern NO_PASSWORD_HELPS =
+    private static final Pattern REQUIRES_SASL_OR_X509 =
             Pattern.compile("requires authentication with (sasl|x509)( or (sasl|x509))? \\(");
 
     /** Creates a client for an AdminServer that the user specified. {@code url} is the base URL of the commands, without a trailing slash. */
@@ -147,10 +148,10 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
      * admin port may belong to another program on this machine.
      */
     private void requireAdminServer(HttpRoute route) throws IOException {
-        Map<String, Object> reached = query(route, "configuration");
-        if (reached.containsKey("server_id")) {
-            target.check(reached);
-        } else if (!StatusParser.serverStats(reached).isRunning()) {
+        Map<String, Object> configuration = query(route, "configuration");
+        if (configuration.containsKey("server_id")) {
+            target.check(configuration);
+        } else if (!StatusParser.serverStats(configuration).isRunning()) {
             throw new AdminRoute.Unusable(
                     route.url() + " got no password, because it does not respond like an AdminServer.", null);
         }
@@ -176,9 +177,9 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
         };
     }
 
-    private static String withAdvice(String refusal, String routesAdvice) {
-        if (!NO_PASSWORD_HELPS.matcher(refusal).find()) {
-            return refusal + ". " + routesAdvice;
+    private static String withAdvice(String refusal, String routeAdvice) {
+        if (!REQUIRES_SASL_OR_X509.matcher(refusal).find()) {
+            return refusal + ". " + routeAdvice;
         }
         return refusal.contains("sasl")
                 ? refusal + ". For SASL, use the client port, and name a super user's JAAS file in CLIENT_JVMFLAGS."

@@ -7,7 +7,7 @@ import java.io.InputStream;
 /** A transport for a server's admin commands: the client port or HTTP. Thread-safe. Its exception messages are written for the user. */
 interface AdminRoute {
 
-    /** The command has not run, so another route may be tried. */
+    /** Thrown if the command has not run, which means that it is safe to try another route. */
     final class Unusable extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -16,14 +16,18 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The server that a command is meant for. It must be verified, because another server may have taken over its port or may share its
- * address.
+ * The server that an admin command is meant for. The client must verify that it has reached this server, because another server may have
+ * taken over the port or may share the address.
  *
  * @param local the local configuration if the command is meant for the local server; otherwise null
  */
 record AdminTarget(Member member, LocalConfig local) {
 
-    /** @param http the route to the AdminServer, which may be unusable */
+    /**
+     * Returns a client that can use HTTP and, if the server supports admin commands there, the client port.
+     *
+     * @param http the route to the AdminServer, which may be unusable
+     */
     AdminClient client(AdminRoute http, ClientSettings settings) {
         List<AdminRoute> routes = new ArrayList<>(List.of(http));
         if (adminRequests() != null) {
@@ -51,7 +55,10 @@ record AdminTarget(Member member, LocalConfig local) {
                 this);
     }
 
-    /** Returns the host in the server's principal. That is the host of its {@code server.N} line, even if the command connects to localhost. */
+    /**
+     * Returns the host in the server's Kerberos principal. That is the host of its {@code server.N} line, even if the command connects to
+     * localhost.
+     */
     private String kerberosHost() {
         Ensemble ensemble = member.peer().members();
         Peer own = ensemble == null ? null : ensemble.peer(member.id());
@@ -60,7 +67,10 @@ record AdminTarget(Member member, LocalConfig local) {
                 : member.address().host();
     }
 
-    /** Adds the server's instance ID to the parameters, if it is known. Every other server then rejects the command. */
+    /**
+     * Adds the server's instance ID to the parameters, if it is known. That ID is random and identifies the server process, so any other
+     * server rejects the command.
+     */
     Map<String, String> withInstance(Map<String, String> parameters) {
         Map<String, String> all = new LinkedHashMap<>(parameters);
         if (adminRequests() != null) {
@@ -79,7 +89,7 @@ record AdminTarget(Member member, LocalConfig local) {
         if (adminRequests() == null && !reached.containsKey("server_id")) {
             throw new IOException(Objects.toString(reached.get("error"), "The admin port belongs to another program."));
         }
-        long id = reached.get("server_id") instanceof Long stated ? stated : member.id();
+        long id = reached.get("server_id") instanceof Long reported ? reported : member.id();
         if ((member.id() != Member.UNKNOWN_ID && id != member.id()) || (local != null && !isLocal(id, reached))) {
             throw new AdminRoute.Unusable(
                     "The command is meant for " + (local == null ? member.name() : "the server of " + local.file())

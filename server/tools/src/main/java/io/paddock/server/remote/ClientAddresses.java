@@ -25,7 +25,8 @@ public final class ClientAddresses {
         String host = host(peer);
         Peer.ClientAddress line = tls ? peer.secureClient() : peer.client();
         if (line != null) {
-            // Another machine's loopback address would lead to the wrong server from here.
+            // Replace a wildcard or loopback address with the member's host, because a connection to such an address
+            // would reach this machine.
             boolean local =
                     new Peer.Address(line.host(), 0, 0).isWildcard() || (isLoopback(line.host()) && !isLoopback(host));
             return new Server(local ? host : line.host(), line.port());

@@ -15,9 +15,9 @@ import javax.net.ssl.SSLException;
 import javax.security.sasl.SaslException;
 
 /**
- * The route over a client port. It uses TLS, SASL and credentials in the same way as any other client.
+ * Sends admin commands over a server's client port instead of HTTP. It uses TLS, SASL and credentials in the same way as any other client.
  *
- * @param kerberosHost the host in the server's principal
+ * @param kerberosHost the host in the server's Kerberos principal
  */
 record ClientPortRoute(Server address, String kerberosHost, ClientSettings settings) implements AdminRoute {
 

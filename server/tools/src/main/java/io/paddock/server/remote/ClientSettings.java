@@ -89,7 +89,10 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
         return new Probe(usesTls() ? tls(true).sslContext() : null);
     }
 
-    /** Returns the client's {@code jute.maxbuffer} in place of the server's, which no server reveals. Clients need the same value. */
+    /**
+     * Returns the client's {@code jute.maxbuffer}. It serves as an estimate of the server's limit, which no server reveals. Clients and
+     * servers should have the same value.
+     */
     public int maxBufferBytes() throws IOException {
         String text = properties.getProperty(Keys.JUTE_MAXBUFFER.name(), Keys.JUTE_MAXBUFFER.fallback());
         try {

@@ -13,7 +13,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 
 /**
- * The route to an AdminServer over HTTP or HTTPS.
+ * Sends admin commands to an AdminServer over HTTP or HTTPS.
  *
  * @param url the base URL of the commands, without a trailing slash
  * @param isLocal true if the server runs on this machine, so its certificate need not match the host in the URL
@@ -24,12 +24,13 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
     private static final int CONNECT_TIMEOUT_MS = 5_000;
 
     static {
-        System.setProperty("sun.net.http.retryPost", "false"); // Retrying shed would close more connections.
+        System.setProperty("sun.net.http.retryPost", "false"); // POST commands are not idempotent.
     }
 
     /**
-     * Creates the route for a discovered URL, which the user did not specify. If the local server has only a TLS port, TLS is also required
-     * for other hosts.
+     * Creates the route for a URL that was discovered, and not specified by the user. The password is withheld from a plain HTTP URL that
+     * is not on loopback in two cases: if the user has enabled TLS, or if the client port in use has TLS and the URL belongs to another
+     * machine.
      */
     static HttpRoute found(URI url, ClientSettings settings, boolean isLocal) {
         boolean isLoopback = url.getHost() != null && ClientAddresses.isLoopback(url.getHost());

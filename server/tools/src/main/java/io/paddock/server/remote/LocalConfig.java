@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The {@code zoo.cfg} of this machine, as the scripts read it: without validation.
+ * The {@code zoo.cfg} of this machine, read without validation, as the scripts read it.
  *
  * @param file null for the built-in defaults
  */

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One server and its responses.
+ * One server that a {@link MemberSearch} has found, with its responses to the four-letter commands.
  *
  * @param address its client address; null if unknown
  * @param status null if the server could not be queried, because no address is known
  * @param url the AdminServer URL that the user specified for this server, or null
- * @param remarks a sentence for each of this server's addresses that the search has ignored
+ * @param remarks messages for the user, one for each address of this server that the search has ignored
  */
 public record Member(long id, Server address, Status status, URI url, List<String> remarks) implements SurveyedServer {
 
@@ -45,8 +45,8 @@ public record Member(long id, Server address, Status status, URI url, List<Strin
 
     /** Returns the TLS port that the server has announced, or null. */
     public Server tlsAddress() {
-        PeerFacts.AdminRequests offer = peer().facts().adminRequests();
-        return offer == null || offer.tlsPort() == 0 ? null : new Server(address.host(), offer.tlsPort());
+        PeerFacts.AdminRequests announced = peer().facts().adminRequests();
+        return announced == null || announced.tlsPort() == 0 ? null : new Server(address.host(), announced.tlsPort());
     }
 
     /** Returns a copy with a newer response to {@code srvr}. */

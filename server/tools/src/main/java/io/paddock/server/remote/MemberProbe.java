@@ -37,8 +37,8 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
         this(probe, settings, FIRST_TIMEOUT);
     }
 
-    /** Returns a probe that gives the first response the full timeout too. */
-    MemberProbe patient() {
+    /** Returns a probe that uses the full timeout for the first response too. */
+    MemberProbe withFullTimeout() {
         return new MemberProbe(probe, settings, probe.timeout());
     }
 
@@ -48,7 +48,7 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
         return Parallel.map(
                 statuses,
                 probe.timeout().multipliedBy(3),
-                this::complete,
+                this::queryDetails,
                 (status, failure) -> failed(status.server(), null, failure));
     }
 
@@ -69,9 +69,9 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
                 (member, failure) -> new Reply(member.withId(Member.UNKNOWN_ID), null));
     }
 
-    private Reply complete(Status status) throws IOException {
+    private Reply queryDetails(Status status) throws IOException {
         Server address = status.server();
-        String peer = status.report().isPaddock() ? askPeer(address) : "";
+        String peer = status.report().isPaddock() ? queryPeer(address) : "";
         PeerReport report = StatusParser.peer(peer);
         if (status.isServing() && status.mode() != Mode.STANDALONE && report.id() == Member.UNKNOWN_ID) {
             report = StatusParser.peer(peer + probe.askIfAllowed(address, "conf"));
@@ -83,7 +83,7 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
      * Returns an empty string if the command is not allowed or the connection closes, as it may with an earlier release. Any other failure
      * is thrown, because the missing response could hide a problem.
      */
-    private String askPeer(Server address) throws IOException {
+    private String queryPeer(Server address) throws IOException {
         try {
             return probe.ask(address, "peer");
         } catch (IOException e) {

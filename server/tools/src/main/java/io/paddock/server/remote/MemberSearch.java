@@ -25,14 +25,15 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Finds all servers of an ensemble, given the addresses of some of them. Used by one thread.
+ * Finds all servers of an ensemble, given the addresses of some of them. Those initial servers are called the <em>named</em> servers here.
+ * Used by one thread.
  *
- * <p>The membership comes from {@code peer}, {@code conf}, {@code /zookeeper/config} or the local {@code zoo.cfg}, in this order. It is
- * remembered between searches, so a repeated search still works if the named server fails.
+ * <p>The membership comes from the four-letter commands {@code peer} or {@code conf}, the znode {@code /zookeeper/config} or the local
+ * {@code zoo.cfg}, in this order. It is remembered between searches, so a repeated search still works if the named server fails.
  */
 public final class MemberSearch {
 
-    /** Opening a session is a write, so a repeated search does it rarely. */
+    /** The minimum time between two searches that open sessions. Opening a session is a write, so it should be rare. */
     private static final Duration SESSION_INTERVAL = Duration.ofMinutes(1);
 
     private final List<Server> addresses;
@@ -40,7 +41,7 @@ public final class MemberSearch {
     private final ClientSettings settings;
     private MemberProbe probe;
 
-    /** The lowest byte of the ID, for servers that do not report their ID. */
+    /** The lowest byte of the server ID, taken from a session ID, for servers that do not report their ID. */
     private final Map<Server, Long> idBytes = new HashMap<>();
 
     /** The host of the first named server that is running, if that is another machine; otherwise null. */
@@ -102,7 +103,9 @@ public final class MemberSearch {
     /** Queries every server. If the result looks like an outage, retries with a longer timeout in case the servers are only slow. */
     public Members findAll() throws InterruptedException {
         Members members = findAll(probe);
-        return mayJustBeSlow(members.list()) && !probe.equals(probe.patient()) ? findAll(probe.patient()) : members;
+        return mayJustBeSlow(members.list()) && !probe.equals(probe.withFullTimeout())
+                ? findAll(probe.withFullTimeout())
+                : members;
     }
 
     /**
@@ -194,7 +197,7 @@ public final class MemberSearch {
         }
         List<Reply> replies = probe.ask(addresses);
         if (mayJustBeSlow(replies.stream().map(Reply::member).toList())) {
-            replies = probe.patient().ask(addresses);
+            replies = probe.withFullTimeout().ask(addresses);
         }
         List<Member> named = replies.stream()
                 .map(Reply::member)
@@ -229,7 +232,7 @@ public final class MemberSearch {
         List<Ensemble> reported = replies.stream()
                 .filter(reply -> reply.ensemble() != null)
                 .sorted(Comparator.comparing((Reply reply) -> reply.member().isServing())
-                        .thenComparing(MemberSearch::isLeadersList)
+                        .thenComparing(MemberSearch::isMembershipFromLeader)
                         .thenComparing(reply -> reply.member().peer().recoveredEpoch())
                         .thenComparing(reply -> reply.ensemble().version())
                         .reversed())
@@ -239,9 +242,10 @@ public final class MemberSearch {
             return false;
         }
         Ensemble known = ensemble == null ? reported.get(0) : ensemble;
-        // Static lists have no version to order them by, and the leader's list determines the quorum.
+        // Always prefer the leader's member list. It determines the quorum, and static lists have no version to
+        // compare.
         Ensemble newest = isFromFile
-                        || replies.stream().anyMatch(MemberSearch::isLeadersList)
+                        || replies.stream().anyMatch(MemberSearch::isMembershipFromLeader)
                         || reported.get(0).version() > known.version()
                 ? reported.get(0)
                 : known;
@@ -251,7 +255,7 @@ public final class MemberSearch {
         return true;
     }
 
-    private static boolean isLeadersList(Reply reply) {
+    private static boolean isMembershipFromLeader(Reply reply) {
         return reply.ensemble() != null && reply.member().report().mode() == Mode.LEADER;
     }
 
@@ -297,7 +301,7 @@ public final class MemberSearch {
             if (reported == id || reported == Member.UNKNOWN_ID) {
                 byId.put(id, reply.member().withId(id));
                 accepted.add(reply);
-            } else { // It may belong to another ensemble, so commands must not use it.
+            } else { // The server has another ID and may belong to another ensemble, so commands must not use it.
                 byId.put(
                         id,
                         new Member(id, null, null, null)

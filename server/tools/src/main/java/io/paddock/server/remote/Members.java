@@ -15,12 +15,12 @@ import java.util.Objects;
 /**
  * The servers of an ensemble at one moment. Immutable.
  *
- * @param list by server ID; named servers that are not known as members come last
+ * @param list sorted by server ID; servers that the user specified but that are not known as members come last
  * @param ensemble null for a standalone server, or if no server has revealed the membership
  */
 public record Members(List<Member> list, Ensemble ensemble, ClientSettings settings) {
 
-    /** Either the value or the failure is null. */
+    /** The outcome of a query to one member. Either {@code value} or {@code failure} is null. */
     public record Result<T>(Member member, T value, IOException failure) {}
 
     /** Queries all members at the same time. */
@@ -47,11 +47,11 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
         AdminRoute http;
         try {
             http = httpRoute(member);
-        } catch (IOException outOfReach) {
+        } catch (IOException unreachable) {
             if (member.peer().facts().adminRequests() == null) {
-                throw outOfReach;
+                throw unreachable;
             }
-            http = AdminRoute.missing(outOfReach.getMessage());
+            http = AdminRoute.missing(unreachable.getMessage());
         }
         return new AdminTarget(member, null).client(http, settings);
     }
@@ -67,7 +67,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
         Member member;
         try {
             member = new MemberProbe(local.probe(), local)
-                    .patient()
+                    .withFullTimeout()
                     .ask(List.of(config.clientAddress()))
                     .get(0)
                     .member();

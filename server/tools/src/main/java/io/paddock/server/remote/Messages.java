@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Combines the failures of several routes or servers, so that the user reads each sentence once. */
+/** Combines the error messages from several servers or connection attempts, so that the user reads each sentence once. */
 public final class Messages {
 
     private static final String SENTENCE_END = ". ";

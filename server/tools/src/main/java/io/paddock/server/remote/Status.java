@@ -13,7 +13,8 @@ import java.util.Optional;
 /**
  * A server's response to {@code srvr}, the only command that ZooKeeper and Paddock always allow.
  *
- * @param failure null if the connection closed normally
+ * @param report the parsed response
+ * @param failure the I/O error; null if there was none
  */
 public record Status(Server server, ServerStatus report, Outcome outcome, IOException failure) {
 
@@ -70,7 +71,7 @@ public record Status(Server server, ServerStatus report, Outcome outcome, IOExce
         return outcome.problem(server == null ? null : server.toString(), failure);
     }
 
-    /** ZooKeeper 3.4 has no command and no znode that lists the members. */
+    /** Returns true for ZooKeeper 3.4, which has no command and no znode that lists the members. */
     public boolean hidesMembers() {
         return version().filter(version -> !version.revealsMembers()).isPresent();
     }
