@@ -18,8 +18,9 @@ import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs three servers in this process, and repeatedly stops and restarts their leader. The classes that elections and synchronization need
- * are then in the CDS archive, so they load quickly while clients wait for a new leader.
+ * A warm-up run for the JVM's class data sharing (CDS) archive; see {@link Rehearsal}. It runs three servers in this process, and
+ * repeatedly stops and restarts their leader. The classes that elections and synchronization need are then in the archive, so they load
+ * quickly while clients wait for a new leader.
  */
 final class EnsembleRehearsal {
 

@@ -14,9 +14,10 @@ import java.util.Properties;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /**
- * Runs servers briefly, so that {@code -XX:ArchiveClassesAtExit} creates a CDS archive of the classes that a start and the first requests
- * need. It runs a standalone server, then an {@link EnsembleRehearsal ensemble}, and then the standalone server again. The last run loads
- * the data of the first, and uses the main class that operators start, so that it loads the same classes as a real start.
+ * A warm-up program. It runs servers briefly, so that {@code -XX:ArchiveClassesAtExit} creates a class data sharing (CDS) archive of the
+ * classes that a start and the first requests need. It runs a standalone server, then an {@link EnsembleRehearsal ensemble}, and then the
+ * standalone server again. The last run loads the data that the first run has written, and uses the main class that operators start, so
+ * that it loads the same classes as a real start.
  *
  * <p>Usage: {@code Rehearsal <folder>}. The folder must exist and be empty, and the caller must delete it afterwards. The exit code is 0 if
  * the servers served requests and stopped. After any other exit code, the archive must be discarded.
@@ -34,7 +35,7 @@ public final class Rehearsal {
         NettySettings.apply();
         int code = 1;
         try {
-            rehearse(Path.of(arguments[0]));
+            warmUp(Path.of(arguments[0]));
             code = 0;
         } catch (Exception | Error e) { // Catch everything, or server threads would keep the JVM alive.
             e.printStackTrace();
@@ -43,7 +44,7 @@ public final class Rehearsal {
         System.exit(code);
     }
 
-    private static void rehearse(Path folder) throws IOException, InterruptedException {
+    private static void warmUp(Path folder) throws IOException, InterruptedException {
         Path config = folder.resolve("zoo.cfg");
         Files.writeString(config, """
                 dataDir=%s

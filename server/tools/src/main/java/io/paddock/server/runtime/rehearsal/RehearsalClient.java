@@ -25,7 +25,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A minimal blocking client that sends the requests typical of a server's first client. Used by one thread. */
+/**
+ * A minimal blocking client for the warm-up run in {@link Rehearsal}. It sends the requests that a server typically receives first, so that
+ * their classes are loaded. Used by one thread.
+ */
 final class RehearsalClient implements AutoCloseable {
 
     private static final int TIMEOUT_MS = 30_000;
