@@ -1,6 +1,6 @@
 package io.paddock.server.toolkit;
 
-/** One side of a comparison. Immutable. */
+/** One of the two snapshots that {@link SnapshotComparison} compares. Immutable. */
 record ComparedTree(Outline outline, TreeLayers layers) {
 
     ComparedTree(Outline outline) {

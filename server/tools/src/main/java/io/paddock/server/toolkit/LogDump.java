@@ -29,7 +29,7 @@ final class LogDump {
     private final boolean showAll;
     private final boolean fixAll;
     private final TxnText txns = new TxnText();
-    private Scanner answers;
+    private Scanner userInput;
     private long count;
     private int fixed;
     private int wrongChecksums;
@@ -68,8 +68,8 @@ final class LogDump {
     }
 
     /**
-     * Gives the copy to the owner of the original. The copy is owner-only, so the server's user could not otherwise read a copy that root
-     * has made.
+     * Changes the owner of the copy to the owner of the original. Only its owner can read the copy, so the server's user could not
+     * otherwise read a copy that root has made.
      */
     static void keepOwner(Path original, Path copy, Console console) {
         try {
@@ -90,14 +90,14 @@ final class LogDump {
         out.line(headerLine(log));
     }
 
-    /** Throws if the file is not a transaction log. For a wrong magic number, the message is that of ZooKeeper's tool. */
+    /** Throws if the file is not a transaction log. For a wrong magic number, the message is the same as in ZooKeeper's tool. */
     static void checkHeader(Path file, InspectedLog log) throws Failure, IOException {
         int bytes = log.header().limit();
         if (!log.isLog()) {
-            boolean whole = bytes == 16;
+            boolean hasFullHeader = bytes == 16;
             throw new Failure(
-                    whole ? Failure.MISUSED : Failure.FAILED,
-                    whole
+                    hasFullHeader ? Failure.MISUSED : Failure.FAILED,
+                    hasFullHeader
                             ? "Invalid magic number for " + file.getFileName()
                             : file + " has " + bytes
                                     + " bytes, less than a log header: the file was created but never written. If it is the"
@@ -191,22 +191,22 @@ final class LogDump {
     }
 
     private boolean askForFix() throws Failure, IOException {
-        if (answers == null) {
-            answers = new Scanner(console.in(), Charset.defaultCharset());
+        if (userInput == null) {
+            userInput = new Scanner(console.in(), Charset.defaultCharset());
         }
         while (true) {
             out.text().append("Would you like to fix it (Yes/No/Abort) ? ");
             out.flush();
-            String answer;
+            String input;
             try {
-                answer = answers.next();
+                input = userInput.next();
             } catch (NoSuchElementException e) {
                 throw new Failure(
                         Failure.FAILED,
                         "\nNo answer on standard input. Use -y to fix all errors without asking. No file was"
                                 + " written.");
             }
-            switch (Character.toUpperCase(answer.charAt(0))) {
+            switch (Character.toUpperCase(input.charAt(0))) {
                 case 'Y' -> {
                     return true;
                 }

@@ -34,20 +34,23 @@ final class Outline implements Hierarchy {
         byte[] names = new byte[CHUNK_ZNODES];
     }
 
-    /** A znode on the path to the most recently read znode. Its totals do not yet include those of its open descendants. */
+    /**
+     * An open znode: the most recently read znode or one of its ancestors, which may still get more descendants. A child's descendant count
+     * and data size are added to its parent only when the child is closed.
+     */
     private record Open(int node, int pathLength) {}
 
     private final List<Chunk> chunks = new ArrayList<>();
     private final Deque<Open> open = new ArrayDeque<>();
     private int size;
-    private String damage;
+    private String corruption;
 
     private Outline() {}
 
     /** Throws if the znodes cannot be read. */
     static Outline read(InputStream file, String name) throws IOException {
         Outline outline = new Outline();
-        outline.damage = SnapshotPaths.list(file, name, outline::add);
+        outline.corruption = SnapshotPaths.list(file, name, outline::add);
         outline.closeLongerThan(0);
         return outline;
     }
@@ -77,7 +80,7 @@ final class Outline implements Hierarchy {
         open.push(new Open(size++, pathLength));
     }
 
-    /** Closes the open znodes with longer paths, and adds their totals to those of their parents. */
+    /** Closes the open znodes with longer paths, and adds each znode's descendant count and data size to its parent. */
     private void closeLongerThan(int pathLength) {
         while (!open.isEmpty() && open.element().pathLength > pathLength) {
             int node = open.pop().node;
@@ -101,7 +104,7 @@ final class Outline implements Hierarchy {
 
     /** Returns a description of any corruption after the last znode, or null. */
     String damage() {
-        return damage;
+        return corruption;
     }
 
     int size() {

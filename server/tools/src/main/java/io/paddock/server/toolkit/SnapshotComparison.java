@@ -125,7 +125,7 @@ public final class SnapshotComparison {
     }
 
     private void compareInteractively(int depths) throws IOException {
-        Scanner answers = new Scanner(console.in(), Charset.defaultCharset());
+        Scanner userInput = new Scanner(console.in(), Charset.defaultCharset());
         int depth = 0;
         while (depth < depths) {
             out.line("Current depth is " + depth);
@@ -134,18 +134,18 @@ public final class SnapshotComparison {
                     - Type a number to jump to and print all nodes at a given depth;
                     - Enter an ABSOLUTE path to print the immediate subtree of a node. Path must start with '/'.""");
             out.flush();
-            if (!answers.hasNextLine()) {
+            if (!userInput.hasNextLine()) {
                 return;
             }
-            String answer = answers.nextLine();
+            String input = userInput.nextLine();
             out.line(thresholds);
-            if (answer.isEmpty()) {
+            if (input.isEmpty()) {
                 compareDepth(depth++);
-            } else if (answer.startsWith("/")) {
-                out.line("Analysis for node " + answer);
-                compareChildren(answer);
+            } else if (input.startsWith("/")) {
+                out.line("Analysis for node " + input);
+                compareChildren(input);
             } else {
-                int wanted = depthOf(answer, depths);
+                int wanted = depthOf(input, depths);
                 if (wanted < 0) {
                     continue;
                 }
@@ -157,16 +157,16 @@ public final class SnapshotComparison {
     }
 
     /** Parses a depth. Prints an error and returns -1 if the input is not a valid depth. */
-    private int depthOf(String answer, int depths) throws IOException {
+    private int depthOf(String input, int depths) throws IOException {
         String range = "Depth must be in range [0, " + (depths - 1) + "]";
         try {
-            int depth = Integer.parseInt(answer);
+            int depth = Integer.parseInt(input);
             if (depth >= 0 && depth < depths) {
                 return depth;
             }
             out.line(range);
         } catch (NumberFormatException e) {
-            out.line("Input " + answer + " is not valid. " + range
+            out.line("Input " + input + " is not valid. " + range
                     + ". Path must be an absolute path which starts with '/'.");
             out.line("");
         }

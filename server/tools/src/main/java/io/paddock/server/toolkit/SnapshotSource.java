@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /** Reads a snapshot for the tools of this package, or explains why it is unusable. */
 final class SnapshotSource {
 
-    /** Builds a tree or an outline from a file's content and name. */
+    /** Builds a tree or an {@link Outline} from a file's content and name. */
     interface Reader<T> {
         T read(InputStream file, String name) throws IOException;
     }
@@ -26,22 +26,23 @@ final class SnapshotSource {
         try (InputStream in = new DiskInputStream(new ProgressReportingFile(file, console.progress()))) {
             return reader.read(in, name);
         } catch (IOException e) {
-            throw new Failure(Failure.FAILED, damage(file, e.getMessage() == null ? e.toString() : e.getMessage()));
+            throw new Failure(
+                    Failure.FAILED, corruptionMessage(file, e.getMessage() == null ? e.toString() : e.getMessage()));
         }
     }
 
-    /** Reports any corruption after the snapshot has been printed, and returns the exit code. {@code damage} is null for an intact file. */
-    static int end(Console console, Path file, String damage) throws IOException {
-        if (damage == null) {
+    /** Reports any corruption after the snapshot has been printed, and returns the exit code. {@code corruption} is null for an intact file. */
+    static int end(Console console, Path file, String corruption) throws IOException {
+        if (corruption == null) {
             return 0;
         }
         console.progress().end();
         console.out().flush();
-        console.err().println(damage(file, damage));
+        console.err().println(corruptionMessage(file, corruption));
         return Failure.FAILED;
     }
 
-    private static String damage(Path file, String detail) {
+    private static String corruptionMessage(Path file, String detail) {
         return "Snapshot " + file + " is corrupt: " + detail + ".\n"
                 + "  The server skips this snapshot and starts from the previous one, if the transaction"
                 + " logs reach back that far.\n"

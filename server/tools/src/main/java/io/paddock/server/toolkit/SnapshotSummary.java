@@ -27,11 +27,11 @@ public final class SnapshotSummary {
     private SnapshotSummary() {}
 
     public static void main(String... args) {
-        // bin/paddock passes --json in a variable, because the script's arguments and usage text are ZooKeeper's.
-        // paddock.cmd runs this class in its own JVM, and sets the property.
+        // The arguments and usage text must match ZooKeeper's tool, so --json is not an argument. bin/paddock passes it
+        // in an environment variable, and paddock.cmd in a system property.
         boolean json = Boolean.getBoolean("paddock.summary.json")
                 || !System.getenv().getOrDefault("PADDOCK_SUMMARY_JSON", "").isEmpty();
-        Console.main((console, words) -> run(console, json, words), args);
+        Console.main((console, arguments) -> run(console, json, arguments), args);
     }
 
     static int run(Console console, String... args) throws Failure, IOException {

@@ -90,7 +90,10 @@ final class SnapshotText implements TreeWalk.Visitor {
         return "0x" + "0".repeat(Math.max(0, 14 - digits.length())) + digits;
     }
 
-    /** Caches the last date, because formatting it is the slowest step and neighboring znodes were often created in the same second. */
+    /**
+     * Formats a time. Caches the last result, because formatting is the slowest step and neighboring znodes were often created in the same
+     * second.
+     */
     @SuppressWarnings("JavaUtilDate") // ZooKeeper's tool prints the format of Date.
     private String date(long timeMs) {
         long second = Math.floorDiv(timeMs, 1000);

@@ -22,7 +22,7 @@ public final class SnapshotToolkit {
     }
 
     static int run(Console console, String... args) throws Failure, IOException {
-        List<String> words = Arrays.asList(args);
+        List<String> arguments = Arrays.asList(args);
         int options = 0;
         while (options < args.length && (args[options].equals("-d") || args[options].equals("-json"))) {
             options++;
@@ -30,8 +30,8 @@ public final class SnapshotToolkit {
         if (options != args.length - 1 || args[options].equals("-h") || args[options].equals("--help")) {
             throw new Failure(Failure.MISUSED, USAGE);
         }
-        boolean data = words.subList(0, options).contains("-d");
-        boolean json = words.subList(0, options).contains("-json");
+        boolean data = arguments.subList(0, options).contains("-d");
+        boolean json = arguments.subList(0, options).contains("-json");
         Path file = Path.of(args[options]);
         String problem = problem(file);
         if (problem == null && data && json) {

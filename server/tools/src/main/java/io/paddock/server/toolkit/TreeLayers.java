@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The znodes of each depth, sorted by path. Immutable.
+ * The znodes of a snapshot, grouped by depth and sorted by path. Immutable.
  *
- * <p>Only siblings are compared. Names contain no slash, so znodes with different parents sort like their parents'
- * paths with a trailing slash. Each depth therefore has two orders: by path for the znodes themselves, and by path with
- * a trailing slash for their children.
+ * <p>The sort compares only the names of siblings, and never builds full paths. That works because names contain no slash: two znodes with
+ * different parents sort in the same order as their parents' paths with a trailing slash. So each depth is sorted twice. The order by name
+ * is the result for that depth. The order by name with a trailing slash determines the order in which the children are listed at the next
+ * depth.
  */
 final class TreeLayers {
 
@@ -57,8 +58,8 @@ final class TreeLayers {
     }
 
     /**
-     * Decodes the names for each comparison, because the names of a large parent's children would take more heap as strings than the whole
-     * outline.
+     * Sorts znodes by name plus suffix. The names are decoded again for each comparison. For a parent with many children, keeping all names
+     * as strings would take more heap than the whole {@link Outline}.
      */
     private static IntStream sorted(Outline outline, IntStream nodes, String suffix) {
         return nodes.boxed()
