@@ -12,7 +12,8 @@ open module io.paddock.common {
     exports io.paddock.common.tracking;
     exports io.paddock.common.wire;
 
-    // As a provider, this module is also resolved for the server's automatic modules, which cannot require it.
+    // Declaring a service provider also makes the JVM resolve this module for the server's jars. Those are automatic
+    // modules, so they cannot declare a dependency on it.
     provides javax.security.auth.spi.LoginModule with
             io.paddock.common.login.DigestLoginModule;
 }

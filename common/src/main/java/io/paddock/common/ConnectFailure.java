@@ -2,7 +2,10 @@ package io.paddock.common;
 
 import java.io.IOException;
 
-/** Signals that no TCP connection was established. Java uses the same exception classes for some failures before and after connecting. */
+/**
+ * Signals that no TCP connection was established. Callers need this class because Java throws the same exceptions for some failures that
+ * occur before and after connecting.
+ */
 public final class ConnectFailure extends IOException {
     private static final long serialVersionUID = 1L;
 

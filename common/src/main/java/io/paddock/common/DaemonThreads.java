@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
-/** Creates the daemon threads of one owner, and waits until they have exited. Thread-safe. */
+/** Creates and tracks a group of daemon threads, so that a component can wait until all its threads have exited. Thread-safe. */
 public final class DaemonThreads {
 
     private static final long CHECK_MS = 10;
@@ -38,7 +38,8 @@ public final class DaemonThreads {
         if (threads.contains(Thread.currentThread())) {
             return null;
         }
-        // During the first pass, a thread may start another one and exit. The lock prevents further new threads.
+        // Check twice: during the first pass, a thread may start another thread and then exit. No further thread can be
+        // added meanwhile, because this method holds the lock.
         for (int pass = 0; pass < 2; pass++) {
             for (Thread thread : threads) {
                 if (thread.isAlive()) {

@@ -26,11 +26,11 @@ public final class DnsCacheTtl {
     /**
      * Shortens one setting if it still has its default value.
      *
-     * @param shipped the JDK's default; any other value was set by the operator
+     * @param jdkDefault the JDK's default; any other value was set by the operator
      * @param property the equivalent system property, which Java reads only if the security setting has no value
      */
-    private static void shorten(String setting, String shipped, String property) {
-        if (Objects.equals(Security.getProperty(setting), shipped)) {
+    private static void shorten(String setting, String jdkDefault, String property) {
+        if (Objects.equals(Security.getProperty(setting), jdkDefault)) {
             Security.setProperty(setting, System.getProperty(property, SECONDS));
         }
     }

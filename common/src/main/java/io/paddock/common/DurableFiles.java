@@ -17,8 +17,11 @@ public final class DurableFiles {
     private DurableFiles() {}
 
     /**
-     * Creates or replaces a file, which must have one writer at a time. The file keeps its mode and ACL, and its owner and group as far as this user may
-     * assign them. A symbolic link stays and its target is replaced, unless the target's directory is read-only, as a mounted ConfigMap is.
+     * Creates or replaces a file. Only one caller at a time may write a given file. The file keeps its mode and ACL. It also keeps its
+     * owner and group if this user may assign them.
+     *
+     * <p>If the file is a symbolic link, its target is replaced. If the target's directory is read-only, as in a mounted ConfigMap, the
+     * link itself is replaced.
      */
     public static void replace(Path file, byte[] content) throws IOException {
         replace(file, content, file);
@@ -27,27 +30,27 @@ public final class DurableFiles {
     /** Like {@link #replace(Path, byte[])}, but the file gets the permissions of {@code model} if that file exists. */
     public static void replace(Path file, byte[] content, Path model) throws IOException {
         Path target = replacedFile(file);
-        Path draft = target.resolveSibling(target.getFileName() + ".tmp");
-        BusyFiles.deleteIfExists(draft); // A temporary file left by a crash may be read-only.
+        Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
+        BusyFiles.deleteIfExists(temporary); // A temporary file left by a crash may be read-only.
         try {
             try (FileChannel out = Files.exists(model)
-                    ? FilePermissions.createLike(model, draft)
-                    : FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                    ? FilePermissions.createLike(model, temporary)
+                    : FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                 ByteBuffer bytes = ByteBuffer.wrap(content);
                 while (bytes.hasRemaining()) {
                     out.write(bytes);
                 }
                 out.force(true);
             }
-            rename(draft, target);
+            rename(temporary, target);
         } finally {
-            BusyFiles.deleteIfExists(draft);
+            BusyFiles.deleteIfExists(temporary);
         }
     }
 
     /** Renames a file to its final name in the same directory. The caller must have fsynced the content. */
-    public static void rename(Path draft, Path file) throws IOException {
-        BusyFiles.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    public static void rename(Path temporary, Path file) throws IOException {
+        BusyFiles.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         Path directory = file.toAbsolutePath().getParent();
         try {
             syncDirectory(directory);

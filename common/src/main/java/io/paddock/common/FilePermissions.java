@@ -26,8 +26,8 @@ public final class FilePermissions {
     private FilePermissions() {}
 
     /**
-     * Creates and opens an empty file with the mode and the ACL of the model, and with its owner and group as far as this user may assign them. This
-     * briefly needs the space for a copy of the model.
+     * Creates and opens an empty file with the same mode and ACL as the existing file {@code model}. The new file also gets the same owner
+     * and group if this user may assign them. This briefly needs disk space for a full copy of {@code model}.
      */
     public static FileChannel createLike(Path model, Path file) throws IOException {
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -42,8 +42,8 @@ public final class FilePermissions {
     }
 
     /**
-     * Copies the model, because Java has no API for POSIX ACLs but preserves them in a copy. A private directory hides the copy until it has
-     * its group and its ACL.
+     * Creates the file by copying {@code model}, because Java has no API for POSIX ACLs but preserves them in a copy. The copy is made in a
+     * private directory, so that no other user can open it before it has the right group and ACL.
      */
     private static FileChannel createPosix(Path model, Path file) throws IOException {
         PosixFileAttributes wanted = Files.readAttributes(model, PosixFileAttributes.class);

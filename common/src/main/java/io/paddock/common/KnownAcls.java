@@ -4,10 +4,10 @@ import io.paddock.common.wire.WireInput;
 import java.util.List;
 
 /**
- * Caches recently decoded ACLs by their encoded bytes. Applications use the same few ACLs for most znodes, and decoding
- * allocates 5 objects per entry.
+ * Caches recently decoded ACLs by their encoded bytes. Applications use the same few ACLs for most znodes, and decoding allocates 5 objects
+ * per entry.
  *
- * <p>Thread-safe: each slot holds an immutable value, so a stale read only costs time.
+ * <p>Thread-safe: each slot holds an immutable value, so a thread that reads a stale slot merely decodes the ACL again.
  */
 final class KnownAcls {
 

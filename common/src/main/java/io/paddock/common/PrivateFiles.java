@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Creates files and directories that only their owner can read, for znode data and secrets. The permissions are part of the
- * call that creates the file: another user could open it before a later {@code chmod}. On Windows they are an ACL for the
- * current user. A file system without permissions applies its own defaults.
+ * Creates files and directories that only their owner can read, for znode data and secrets. The permissions are set by the call that
+ * creates the file, because another user could open the file before a later {@code chmod}. On Windows, the file gets an ACL that allows
+ * only the current user. A file system without permissions applies its own defaults.
  */
 public final class PrivateFiles {
 

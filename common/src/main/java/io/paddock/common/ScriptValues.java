@@ -3,10 +3,11 @@ package io.paddock.common;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Named values that a Java program returns to a script in {@code bin}. {@code take_values} in {@code zkEnv.sh} reads them.
+ * Named values that a Java program returns to a script in {@code bin}. The shell function {@code take_values} in {@code zkEnv.sh} reads the
+ * values.
  *
- * <p>Each value is one line, {@code paddock:name=value}, in UTF-8. The prefix distinguishes the line from the JVM's own
- * output. Backslashes and line feeds are escaped as for {@code printf %b}, so the script never evaluates a value.
+ * <p>Each value is one line, {@code paddock:name=value}, in UTF-8. The prefix distinguishes the line from the JVM's own output. Backslashes
+ * and line feeds are escaped as for {@code printf %b}, so the script never evaluates a value.
  */
 public final class ScriptValues {
 

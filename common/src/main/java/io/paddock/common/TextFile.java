@@ -24,7 +24,8 @@ public final class TextFile {
      * Returns the whole text of the file.
      *
      * @param defaultCharset used unless the first bytes of the file indicate UTF-16
-     * @throws CharacterCodingException if the file is not valid in that encoding; the message is a clause for use in a longer message
+     * @throws CharacterCodingException if the file is not valid in that encoding; the exception's message is a sentence fragment, which the
+     *     caller appends to its own message
      */
     public static String read(Path file, Charset defaultCharset) throws IOException {
         try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file))) {

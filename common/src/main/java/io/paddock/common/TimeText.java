@@ -20,7 +20,10 @@ import java.util.Locale;
 import java.util.TimeZone;
 import java.util.stream.Stream;
 
-/** Reads an age, or a time in any form that Paddock prints. Not part of the public API. */
+/**
+ * Parses a point in time that a user has entered: either an age such as {@code 15m}, or a time in any format that Paddock prints. Not part
+ * of the public API.
+ */
 public final class TimeText {
 
     private static final String BACKUP_NAME = "^(\\d{4})(\\d\\d)(\\d\\dT\\d\\d)(\\d\\d)(\\d\\dZ)[a-z]*/?$";
@@ -40,7 +43,8 @@ public final class TimeText {
      *
      * @param name the name of the option or parameter, for the message
      * @param now the current time; its zone applies if the text has no zone
-     * @param exact if true, rejects a local time that a clock change skips or repeats; if false, uses the offset before the change
+     * @param exact if true, rejects a local time that a daylight saving change skips or repeats; if false, uses the offset before the
+     *     change
      */
     public static long parse(String name, String text, ZonedDateTime now, boolean exact) {
         try {
@@ -103,8 +107,8 @@ public final class TimeText {
     }
 
     /**
-     * Returns ZooKeeper's time formats. The first is used by stat, JMX and the snapshot toolkit, the second by the log toolkit, and the
-     * third by a purge.
+     * Returns ZooKeeper's time formats. The {@code stat} command, JMX and the snapshot toolkit print the first format. The transaction log
+     * toolkit prints the second, and the purge tool prints the third.
      */
     private static Stream<SimpleDateFormat> zooKeeperFormats() {
         return Stream.of(Locale.getDefault(Locale.Category.FORMAT), Locale.US)

@@ -11,7 +11,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Set;
 
-/** The access control list that a new file gets instead of its directory's. */
+/** A file attribute that gives a new file its own Windows ACL, instead of the ACL that it would inherit from its directory. */
 record WindowsAcl(List<AclEntry> value) implements FileAttribute<List<AclEntry>> {
     /**
      * Returns an ACL that grants access only to this user. A directory's ACL is inheritable, because Windows lets a user open a file without

@@ -45,8 +45,8 @@ public final class JaasLogin {
     }
 
     /**
-     * Like {@link #open}, but a keytab without the principal's key is reported instead of thrown. Java reads the keytab again
-     * for each authentication that it accepts, so the key may arrive later.
+     * Like {@link #open}, but for the server side. If the keytab lacks the principal's key, this method notifies {@code missingKey} instead
+     * of throwing. Java reads the keytab again for each incoming authentication, so an operator can add the key later.
      */
     public static JaasLogin openToAccept(JaasSection section, Consumer<String> missingKey) throws LoginException {
         Subject subject = runModules(section);

@@ -23,7 +23,8 @@ final class ReencodedJaasFile {
     private ReencodedJaasFile() {}
 
     /**
-     * Returns the parsed file, or null if the JDK's own result applies: the file is plain UTF-8, is not local, or cannot be read.
+     * Returns the parsed file, or null if the caller should rely on the JDK's own parsing. That is the case if the file is plain UTF-8, is
+     * not local, or cannot be read.
      *
      * @param name a path or URL; may be null
      * @throws SecurityException for a syntax error, as {@link Configuration#getConfiguration()} does

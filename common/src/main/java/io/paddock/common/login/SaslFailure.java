@@ -4,10 +4,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ietf.jgss.GSSException;
 
-/** Explains a failed authentication in one clause. SASL and Kerberos exceptions hide the reason in nested causes. */
+/**
+ * Produces a short explanation of a failed authentication, for use in a log or error message. SASL and Kerberos exceptions hide the reason
+ * in nested causes.
+ */
 public final class SaslFailure {
 
-    private static final int SHOWN_MAX = 80;
+    private static final int NAME_LENGTH_MAX = 80;
     private static final int REASON_MAX = 300;
 
     /** The JDK exports neither a type nor a code for this error of the KDC. */
@@ -48,7 +51,7 @@ public final class SaslFailure {
 
     /** Returns a name from the remote side, quoted and sanitized for a log line. */
     public static String shown(String name) {
-        return "'" + sanitize(name, SHOWN_MAX) + "'";
+        return "'" + sanitize(name, NAME_LENGTH_MAX) + "'";
     }
 
     /** Truncates the text and replaces control characters. Some reasons quote the remote side, which may have sent anything. */

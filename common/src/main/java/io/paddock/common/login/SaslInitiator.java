@@ -11,8 +11,8 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 
 /**
- * The client side of one SASL exchange. It uses DIGEST-MD5 with a password, and GSSAPI with a Kerberos ticket. Used by
- * one thread at a time.
+ * The client side of one SASL exchange. It uses DIGEST-MD5 if the credentials are a password, and GSSAPI if they are a Kerberos ticket.
+ * Used by one thread at a time.
  */
 public final class SaslInitiator {
 
@@ -63,8 +63,8 @@ public final class SaslInitiator {
                     name.setName(user);
                 } else if (callback instanceof PasswordCallback passwordCallback) {
                     passwordCallback.setPassword(password.toCharArray());
-                } else if (callback instanceof RealmCallback where) {
-                    where.setText(where.getDefaultText());
+                } else if (callback instanceof RealmCallback realmCallback) {
+                    realmCallback.setText(realmCallback.getDefaultText());
                 } else {
                     throw new UnsupportedCallbackException(callback);
                 }

@@ -31,40 +31,45 @@ public final class FourLetterExchange {
     public static String run(String host, int port, String command, Duration limit, SSLContext tls, int bytesMax)
             throws IOException {
         String name = withoutBrackets(host);
-        String place = name.indexOf(':') < 0 ? name + ":" + port : "[" + name + "]:" + port;
-        long end = System.nanoTime() + limit.toNanos();
+        String hostAndPort = name.indexOf(':') < 0 ? name + ":" + port : "[" + name + "]:" + port;
+        long deadlineNanos = System.nanoTime() + limit.toNanos();
         Socket socket = new Socket();
         try (socket) {
             InetSocketAddress address = new InetSocketAddress(name, port);
             if (address.isUnresolved()) {
                 throw new UnknownHostException("DNS lookup of " + name + " failed.");
             }
-            socket.connect(address, leftMs(end));
-            socket.setSoTimeout(leftMs(end));
+            socket.connect(address, remainingMs(deadlineNanos));
+            socket.setSoTimeout(remainingMs(deadlineNanos));
             return tls == null
-                    ? exchange(socket, command, end, bytesMax)
-                    : exchange(tls.getSocketFactory().createSocket(socket, name, port, true), command, end, bytesMax);
+                    ? exchange(socket, command, deadlineNanos, bytesMax)
+                    : exchange(
+                            tls.getSocketFactory().createSocket(socket, name, port, true),
+                            command,
+                            deadlineNanos,
+                            bytesMax);
         } catch (SocketTimeoutException e) {
-            String message = "No answer from " + place + " within " + limit.toMillis() + " ms.";
+            String message = "No answer from " + hostAndPort + " within " + limit.toMillis() + " ms.";
             throw socket.isConnected() ? new IOException(message, e) : new ConnectFailure(message, e);
         } catch (UnknownHostException e) {
             throw e;
         } catch (SSLException e) {
-            throw new IOException("TLS connection to " + place + " failed: " + TlsFailure.explanation(e, "server"), e);
+            throw new IOException(
+                    "TLS connection to " + hostAndPort + " failed: " + TlsFailure.explanation(e, "server"), e);
         } catch (IOException e) {
             if (!socket.isConnected()) {
-                throw new ConnectFailure("Cannot connect to " + place + ": " + e.getMessage(), e);
+                throw new ConnectFailure("Cannot connect to " + hostAndPort + ": " + e.getMessage(), e);
             }
             // A server that rejects the certificate closes the connection at once. The next write then fails before the
             // client reads the TLS alert.
             String hint = tls != null
                     ? ". The server may be at its connection limit, or may require a client certificate from a CA that it trusts; check zookeeper.ssl.keyStore.location"
                     : "";
-            throw new IOException("The connection to " + place + " broke: " + e.getMessage() + hint, e);
+            throw new IOException("The connection to " + hostAndPort + " broke: " + e.getMessage() + hint, e);
         }
     }
 
-    private static String exchange(Socket socket, String command, long end, int bytesMax) throws IOException {
+    private static String exchange(Socket socket, String command, long deadlineNanos, int bytesMax) throws IOException {
         socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
         socket.getOutputStream().flush();
         InputStream in = socket.getInputStream();
@@ -72,7 +77,7 @@ public final class FourLetterExchange {
         byte[] part = new byte[8192];
         while (response.length() < bytesMax) {
             // The deadline covers the whole response, even if it arrives in many small parts.
-            socket.setSoTimeout(leftMs(end));
+            socket.setSoTimeout(remainingMs(deadlineNanos));
             int length = in.read(part);
             if (length < 0) {
                 return response.toString();
@@ -88,12 +93,12 @@ public final class FourLetterExchange {
     }
 
     /** Returns the time in ms until the deadline. The result is at least 1, because a socket treats 0 as no timeout. */
-    private static int leftMs(long end) throws SocketTimeoutException {
-        long leftMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-        if (leftMs <= 0) {
+    private static int remainingMs(long deadlineNanos) throws SocketTimeoutException {
+        long remainingMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+        if (remainingMs <= 0) {
             throw new SocketTimeoutException();
         }
-        return (int) Math.min(leftMs, Integer.MAX_VALUE);
+        return (int) Math.min(remainingMs, Integer.MAX_VALUE);
     }
 
     private static String withoutBrackets(String host) {

@@ -1,5 +1,5 @@
 /**
- * Blocking exchanges that the client, the tools and the server all need.
+ * Blocking request-response calls over a socket, such as four-letter commands. The client, the tools and the server share them.
  *
  * <p><b>Owner:</b> the calling thread. <b>Uses:</b> {@code common}, {@code common.tls}.
  *

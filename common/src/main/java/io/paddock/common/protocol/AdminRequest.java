@@ -5,8 +5,8 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * An operator's command on the client port. Wire format: post boolean, target string. The connection has no session (client protocol, "Admin
- * requests").
+ * An AdminServer command that an operator sends over the client port instead of HTTP. This is a Paddock extension. Wire format: post
+ * boolean, target string. The connection has no session (client protocol, "Admin requests").
  *
  * @param target the AdminServer command and its URL-encoded parameters, such as {@code sessions?limit=5}
  */
@@ -20,7 +20,10 @@ public record AdminRequest(boolean post, String target) {
     /** The longest frame in either direction. A Kerberos ticket from Active Directory can have 64 KB. */
     public static final int FRAME_BYTES_MAX = 96 << 10;
 
-    /** One frame from the server. Wire format: HTTP status int32, more boolean, bytes buffer. Only a SASL token can be null. */
+    /**
+     * One frame of the server's response. Wire format: HTTP status int32, more boolean, bytes buffer. The buffer can be null only in a
+     * frame that carries a SASL token.
+     */
     @SuppressWarnings("ArrayRecordComponent") // Pages are never compared.
     public record Page(int status, boolean more, byte[] bytes) {
 

@@ -5,7 +5,7 @@ import io.paddock.common.Path;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
-/** Fails if the znode exists with this version. Wire format: path string, version int32 (-1 for any). */
+/** A ClickHouse Keeper operation that fails if the znode exists with this version. Wire format: path string, version int32 (-1 for any). */
 public record CheckNotExists(Path path, int version) implements ClientRequest {
 
     public static CheckNotExists read(WireInput in) {

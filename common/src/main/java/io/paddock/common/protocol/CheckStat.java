@@ -6,7 +6,10 @@ import io.paddock.common.Stat;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
-/** Fails unless the znode has this version and stat. A field of -1 matches any value. Wire format: path string, version int32, stat. */
+/**
+ * A ClickHouse Keeper operation that fails unless the znode has this version and stat. A field of -1 matches any value. Wire format: path
+ * string, version int32, stat.
+ */
 public record CheckStat(Path path, int version, Stat expected) implements ClientRequest {
 
     public static CheckStat read(WireInput in) {

@@ -6,8 +6,8 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * Requests the children of one kind. Wire format: path string, watch boolean, kind int8. {@link OpCode#LIST_WITH_DATA} adds withStat boolean
- * and withData boolean.
+ * A ClickHouse Keeper operation that lists the children of one kind: all, ephemeral or non-ephemeral. Wire format: path string, watch
+ * boolean, kind int8. {@link OpCode#LIST_WITH_DATA} adds withStat boolean and withData boolean.
  *
  * @param kind the value that the client sent; the server rejects an unknown kind
  */

@@ -16,8 +16,8 @@ public record GetChildrenPage(Path path, int maxReturned, long minCzxid, int czx
         implements ClientRequest {
 
     /**
-     * A getData of this path succeeds only on a server that offers paging. Other servers respond with NoNode, because no znode can have an empty
-     * name in its path.
+     * A client reads this path with getData to find out whether the server supports paging. The read succeeds only on such a server. Other
+     * servers respond with NoNode, because no znode can have an empty name in its path.
      */
     public static final Path PROBE = Path.of("/zookeeper//paged-children");
 

@@ -11,7 +11,7 @@ import io.paddock.common.wire.WireOutput;
  *
  * @param xid the write's xid; see {@link TrackedXid}
  * @param type the write's operation
- * @param afterZxid if the write has a transaction, that transaction has a higher zxid
+ * @param afterZxid a lower bound: if the write was executed, its zxid is higher than this value
  */
 public record GetWriteResult(int xid, OpCode type, long afterZxid) implements ClientRequest {
 

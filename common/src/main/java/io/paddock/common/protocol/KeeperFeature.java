@@ -21,10 +21,13 @@ public enum KeeperFeature {
     LIST_WITH_DATA(false),
     LIST_RECURSIVE(false);
 
-    /** A getData of this path, or of {@link #API_VERSION_PATH}, switches the connection to Keeper's dialect of {@link MultiRead}. */
+    /**
+     * A getData of this path, or of {@link #API_VERSION_PATH}, identifies a ClickHouse client. The server then uses ClickHouse Keeper's
+     * variant of {@link MultiRead} on that connection.
+     */
     public static final Path FLAGS_PATH = Path.of("/keeper/feature_flags");
 
-    /** Older clients read a decimal number here. */
+    /** The path from which older ClickHouse clients read the API version, as a decimal number. */
     public static final Path API_VERSION_PATH = Path.of("/keeper/api_version");
 
     private final boolean needsLeader;

@@ -10,9 +10,11 @@ import java.util.List;
  * Several reads in one request. Each operation follows a {@link MultiHeader}, and a closing header ends the list. The list may be empty.
  *
  * <p>ZooKeeper's dialect has only {@link GetData} and {@link GetChildren}, and ignores their watches. ClickHouse Keeper's dialect adds
- * {@link Exists}, {@link GetChildren2} and Keeper's list operations. It sets watches, and a failed part of its response has no body.
+ * {@link Exists}, {@link GetChildren2} and Keeper's list operations. In that dialect, the operations set their watches, and the result of a
+ * failed operation has no body.
  *
- * @param keeperDialect not serialized; it is derived from the operations, or from the connection's earlier reads
+ * @param keeperDialect true for ClickHouse Keeper's dialect. The flag is not serialized: the server derives it from the operations, or from
+ *     the connection's earlier reads (see {@link KeeperFeature#FLAGS_PATH}).
  */
 public record MultiRead(List<ClientRequest> ops, boolean keeperDialect) implements ClientRequest {
 

@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.zip.CRC32;
 
 /**
- * The format of the ID and the password of a session that was created with a session secret (client protocol, sections 2.6 and 2.7). Both
- * can be recognized without the secret, so the format alone does not authenticate a client.
+ * Defines the ID and password format of a protected session (client protocol, sections 2.6 and 2.7). A session is protected if the server
+ * derives its password from a configured secret, the session secret. Anyone can recognize or imitate the format without the secret, so the
+ * format alone does not authenticate a client.
  */
 public final class ProtectedSession {
 

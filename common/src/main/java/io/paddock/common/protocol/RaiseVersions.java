@@ -7,10 +7,11 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
 /**
- * Raises the sequence counter and the data version of a restored znode, and never lowers them. Wire format: path string, nextSequence int32,
- * dataVersion int32.
+ * A Paddock operation that raises the sequence counter and the data version of a znode, and never lowers them. A restore uses it, so that a
+ * restored znode does not reuse numbers that clients have already seen. Wire format: path string, nextSequence int32, dataVersion int32.
  *
- * <p>A request with two zeros needs no znode and no permission, so a client can use it to test whether the leader supports the operation.
+ * <p>A request in which both numbers are 0 needs no znode and no permission, so a client can use it to test whether the leader supports the
+ * operation.
  *
  * @param nextSequence the lowest number that the next sequential child may get
  */

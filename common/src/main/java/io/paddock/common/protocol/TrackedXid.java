@@ -1,12 +1,12 @@
 package io.paddock.common.protocol;
 
 /**
- * The xid of a write whose result every server remembers (client protocol, section 3.12). The xid is stored in the transaction, so a server
- * needs no knowledge of the connection. The layout, from the highest bit: 110, then 5 bits for the window, then 24 bits for the session's
- * count of tracked writes.
+ * Encodes the xid of a tracked write (client protocol, section 3.12). Every server remembers the result of a tracked write, so that the
+ * client can ask for the result after a lost connection. The xid is stored in the transaction, so any server can recognize a tracked write.
+ * The layout, from the highest bit: 110, then 5 bits for the window's exponent, then 24 bits for the session's count of tracked writes.
  *
- * <p>The <em>window</em> is a power of 2. With a window of n, the client has the responses to all its tracked writes
- * except the latest n, which include this write.
+ * <p>The <em>window</em> is a power of 2 that tells the servers how many results to keep. A window of n means that the client has received
+ * the responses to all its tracked writes except the latest n. The current write is one of those n.
  */
 public final class TrackedXid {
 
@@ -22,10 +22,10 @@ public final class TrackedXid {
      * Returns the xid of a write.
      *
      * @param sequence counts the session's tracked writes; only its low 24 bits are used
-     * @param earlierUnanswered the number of earlier tracked writes that have no response yet
+     * @param earlierPending the number of earlier tracked writes that have no response yet
      */
-    public static int of(int sequence, int earlierUnanswered) {
-        int exponent = Integer.SIZE - Integer.numberOfLeadingZeros(earlierUnanswered);
+    public static int of(int sequence, int earlierPending) {
+        int exponent = Integer.SIZE - Integer.numberOfLeadingZeros(earlierPending);
         return (PREFIX << PREFIX_SHIFT) | (exponent << SEQUENCE_BITS) | (sequence & SEQUENCE_MASK);
     }
 

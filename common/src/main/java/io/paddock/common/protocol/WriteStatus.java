@@ -6,9 +6,9 @@ import io.paddock.common.wire.MalformedRecord;
 public enum WriteStatus {
     /** The server's stored results do not go back far enough. The write has either taken effect already, or never will. */
     UNKNOWN(0),
-    /** The write has no transaction, and never will. */
+    /** The write was not executed, and never will be. */
     NOT_EXECUTED(1),
-    /** The write has a transaction, which may be an error. */
+    /** The write was executed. Its result may be an error. */
     EXECUTED(2);
 
     private final int code;

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * The part of the handshake in which a client requests write tracking and a server offers it (client protocol, section 3.12). Servers
- * without the extension ignore the request.
+ * The part of the handshake in which a client requests write tracking and a server offers it (client protocol, section 3.12). With write
+ * tracking, the servers remember the results of the client's writes, so that the client can ask for them after a lost connection. Servers
+ * without this Paddock extension ignore the request.
  */
 public final class WriteTracking {
 
@@ -21,7 +22,10 @@ public final class WriteTracking {
     /** "PWT1" in ASCII. */
     private static final int TAG = 0x50575431;
 
-    /** Requests tracking for a new session. Servers ignore the password of a new session, whereas some would reject an additional field. */
+    /**
+     * The password with which a client requests tracking for a new session. The request uses the password field because all servers ignore
+     * the password of a new session, whereas some servers would reject an additional field.
+     */
     private static final byte[] NEW_SESSION_PASSWORD = "paddock:tracking".getBytes(StandardCharsets.US_ASCII);
 
     private WriteTracking() {}
@@ -41,7 +45,8 @@ public final class WriteTracking {
             return;
         }
         request.write(out);
-        // Only ZooKeeper and Paddock issue such a password, and both ignore additional fields.
+        // Append the tag only if the password has a format that ZooKeeper or Paddock issues. Both ignore additional
+        // fields, but other servers may not.
         if (SessionPassword.matches(request.sessionId(), request.password())
                 || ProtectedSession.looksDerived(request.sessionId(), request.password())) {
             out.int32(TAG);
@@ -55,7 +60,7 @@ public final class WriteTracking {
                 : hasTag(rest);
     }
 
-    /** Appends the offer to a connect response. Every write of the connection will get a higher zxid than this one. */
+    /** Appends the server's offer of tracking to a connect response. Every write on the connection will get a zxid above {@code zxid}. */
     public static void writeOffer(long zxid, WireOutput out) {
         out.int32(TAG).int64(zxid);
     }

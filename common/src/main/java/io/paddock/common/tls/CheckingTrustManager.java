@@ -14,7 +14,10 @@ import javax.security.auth.x500.X500Principal;
  */
 final class CheckingTrustManager extends X509ExtendedTrustManager {
 
-    /** The certificate is trusted, but the peer fails the identity check. The message is a clause about the certificate. */
+    /**
+     * The certificate is trusted, but the peer fails the identity check. The message is a sentence fragment such as "it is for a, and not
+     * for b".
+     */
     static final class PeerRejected extends CertificateException {
         private static final long serialVersionUID = 1;
 

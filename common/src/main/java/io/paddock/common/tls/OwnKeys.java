@@ -40,8 +40,8 @@ record OwnKeys(List<Entry> entries) {
     private static final char[] IN_MEMORY = {'-'};
 
     /**
-     * Returns the entries to present during the period that starts now. Prefers entries that are valid for the whole period, then entries
-     * that are valid for part of it. If none is valid, returns all.
+     * Returns the entries to present during the period that starts now. These are the entries that are valid for the whole period or, if
+     * there are none, the entries that are valid for part of it. If no entry is valid, returns all entries.
      */
     List<Entry> presented(Duration period) {
         Instant now = Instant.now();

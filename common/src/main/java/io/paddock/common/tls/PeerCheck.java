@@ -6,14 +6,14 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 
 /**
- * A further check of a peer whose certificate comes from a trusted CA. The check may block on DNS lookups, because no
- * I/O thread waits for it.
+ * Checks a peer's identity, such as its host name, after its certificate chain has been validated. The check may block on DNS lookups,
+ * because no I/O thread waits for it.
  */
 @FunctionalInterface
 public interface PeerCheck {
 
     /**
-     * Throws if the peer is rejected. The message is a clause about the certificate.
+     * Throws if the peer is rejected. The exception's message is a sentence fragment that refers to the certificate as "it".
      *
      * @param host a client's source address, or the host that was used to connect to a server
      */

@@ -30,10 +30,10 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Parses keys and certificates in the PEM format that {@code openssl} writes (RFC 7468). Text outside the blocks is
- * ignored.
+ * Parses keys and certificates in the PEM format that {@code openssl} writes (RFC 7468). Text outside the blocks is ignored.
  *
- * <p>Errors are {@link IOException}s. Their message is a clause that refers to the file as "it".
+ * <p>Errors are {@link IOException}s. Each message is a sentence fragment that refers to the file as "it", so the caller must name the
+ * file.
  */
 final class PemText {
 

@@ -25,10 +25,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A key store or trust store as configured. Each call reads the files again.
+ * The configured location, type and password of a key store or trust store. Each call reads the files again.
  *
- * <p>A key store may be a directory with the PEM files {@code tls.key} and {@code tls.crt}, as Kubernetes mounts a TLS
- * Secret.
+ * <p>A key store may be a directory with the PEM files {@code tls.key} and {@code tls.crt}, as Kubernetes mounts a TLS Secret.
  *
  * @param prefix the prefix of its configuration keys, such as {@code ssl.keyStore.}
  * @param typeName the configured store type; empty if the file name determines the type
@@ -97,7 +96,10 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         return entries;
     }
 
-    /** Returns the trusted certificates. As in Java's own trust manager, every entry of the store counts. */
+    /**
+     * Returns the trusted certificates. As in Java's own trust manager, the certificate of every entry is trusted, even if the entry has a
+     * private key.
+     */
     Set<TrustAnchor> openTrusted() throws TlsProblem {
         // Reading the directory would trust the certificate in tls.crt instead of the CA.
         if (Files.isDirectory(location)) {

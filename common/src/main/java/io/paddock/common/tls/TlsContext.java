@@ -44,13 +44,16 @@ public final class TlsContext {
     private static final Duration RESUMABLE = Duration.ofMinutes(4);
 
     /**
-     * Lets a TLS engine other than Java's present and trust the same certificates.
+     * The key and trust managers. With them, another TLS implementation such as BoringSSL can present and trust the same certificates.
      *
      * @param keys null without a key store
      */
     public record Managers(KeyManagerFactory keys, TrustManager trust) {}
 
-    /** One {@code SSLContext}. {@code managers} is null if the context comes from {@code context.supplier.class}. */
+    /**
+     * An {@code SSLContext} with its key and trust managers, which is used until it is replaced. {@code managers} is null if the context
+     * comes from {@code context.supplier.class}.
+     */
     private record Generation(SSLContext context, Managers managers) {}
 
     private final TlsSettings settings;
@@ -144,12 +147,12 @@ public final class TlsContext {
     }
 
     private static Generation generation(OwnKeys keys, TrustManager trust) throws GeneralSecurityException {
-        KeyManagerFactory shown = keys == null ? null : keys.keyManagers(RESUMABLE);
+        KeyManagerFactory keyManagers = keys == null ? null : keys.keyManagers(RESUMABLE);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(shown == null ? null : shown.getKeyManagers(), new TrustManager[] {trust}, null);
+        context.init(keyManagers == null ? null : keyManagers.getKeyManagers(), new TrustManager[] {trust}, null);
         context.getServerSessionContext().setSessionTimeout((int) RESUMABLE.toSeconds());
         context.getClientSessionContext().setSessionTimeout((int) RESUMABLE.toSeconds());
-        return new Generation(context, new Managers(shown, trust));
+        return new Generation(context, new Managers(keyManagers, trust));
     }
 
     private synchronized Generation current() {
@@ -263,7 +266,10 @@ public final class TlsContext {
         return current().managers();
     }
 
-    /** Whether a handshake would accept this chain from a client at that address. False for a supplied context. */
+    /**
+     * Whether a handshake would accept this chain from a client at that address. Always false if the context comes from
+     * {@code context.supplier.class}.
+     */
     public boolean trustsClient(X509Certificate[] chain, String address) {
         Managers managers = managers();
         return managers != null

@@ -25,7 +25,7 @@ public final class TlsFailure {
     /** Newer releases of Java begin each message with the alert that they send. */
     private static final Pattern SENT_ALERT = Pattern.compile("^\\([a-z_]+\\) ");
 
-    private static final Pattern NOTHING_SHARED = Pattern.compile(
+    private static final Pattern NO_COMMON_PROTOCOL_OR_SUITE = Pattern.compile(
             "no cipher suites in common|is not enabled or supported|are not accepted by server|NO_SHARED_CIPHER|WRONG_CURVE|UNSUPPORTED_PROTOCOL");
 
     /** The text of Netty's exception for a connection that closes during the handshake. */
@@ -34,8 +34,8 @@ public final class TlsFailure {
     /** Java 17's error for an unencrypted alert, which OpenSSL sends. BoringSSL reports a bad packet length instead. */
     private static final String PLAIN_ALERT = "Insufficient buffer remaining for AEAD cipher fragment (2)";
 
-    private static final String SUITES = "Compare enabledProtocols and ciphersuites on both sides";
-    private static final String TRUST =
+    private static final String SUITES_ADVICE = "Compare enabledProtocols and ciphersuites on both sides";
+    private static final String TRUST_ADVICE =
             "Check that our certificate is valid today, names this host, and is signed by a CA in the other side's trust store";
 
     /** An explanation of a failure. Neither text ends with a period. The advice is null if there is none. */
@@ -71,10 +71,10 @@ public final class TlsFailure {
 
     private static Finding finding(Throwable failure, String peer) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            Finding judged = ofCertificate(cause, peer);
+            Finding certificateFinding = ofCertificate(cause, peer);
             Matcher alert = ALERT.matcher(message(cause));
-            if (judged != null) {
-                return judged;
+            if (certificateFinding != null) {
+                return certificateFinding;
             } else if (alert.find()) {
                 return ofAlert(alert.group(1).toLowerCase(Locale.ROOT), peer);
             }
@@ -161,15 +161,15 @@ public final class TlsFailure {
                         other + " requires a client certificate and received none that it accepts" + shown,
                         "Set " + prefix(peer) + "keyStore.location to a certificate from a CA that it trusts");
             case "certificate_unknown", "unknown_ca", "certificate_expired", "certificate_revoked" ->
-                new Finding(other + " does not trust our certificate" + shown, TRUST);
+                new Finding(other + " does not trust our certificate" + shown, TRUST_ADVICE);
             case "handshake_failure", "protocol_version", "insufficient_security" ->
                 new Finding(
                         other + " has no TLS version or cipher suite in common with this side" + shown,
-                        SUITES + "; with TLS 1.2 a missing client certificate has the same effect");
+                        SUITES_ADVICE + "; with TLS 1.2 a missing client certificate has the same effect");
             case "internal_error" -> // Netty's native engine sends only this alert for an unknown CA.
                 new Finding(
                         other + " ended the handshake, perhaps because it does not trust our certificate" + shown,
-                        TRUST);
+                        TRUST_ADVICE);
             default -> new Finding(other + " ended the handshake" + shown, "Its log may say why");
         };
     }
@@ -202,12 +202,13 @@ public final class TlsFailure {
             return new Finding(
                     other + " closed the connection during the TLS handshake",
                     "Check that the port is a TLS port, and read the log of the " + peer);
-        } else if (NOTHING_SHARED.matcher(message).find()) {
+        } else if (NO_COMMON_PROTOCOL_OR_SUITE.matcher(message).find()) {
             return new Finding(
-                    other + " has no TLS version or cipher suite in common with this side (" + message + ")", SUITES);
+                    other + " has no TLS version or cipher suite in common with this side (" + message + ")",
+                    SUITES_ADVICE);
         } else if (message.startsWith(PLAIN_ALERT) || message.endsWith("BAD_PACKET_LENGTH")) {
             return new Finding(
-                    other + " ended the handshake, probably because it does not trust our certificate", TRUST);
+                    other + " ended the handshake, probably because it does not trust our certificate", TRUST_ADVICE);
         }
         return new Finding(message, null);
     }

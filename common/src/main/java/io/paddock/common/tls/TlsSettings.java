@@ -9,7 +9,8 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /**
- * The TLS configuration keys of one prefix, parsed but not yet tested (operations, section 5.1).
+ * The parsed TLS settings under one configuration prefix. The files that they name have not been read or checked yet (operations, section
+ * 5.1).
  *
  * @param prefix {@code ssl.} or {@code ssl.quorum.}, optionally preceded by {@code zookeeper.}
  * @param keyStore null to present no certificate
@@ -115,16 +116,16 @@ public record TlsSettings(
                 : List.of(name.startsWith("TLSV") ? name.replace('V', 'v') : one);
     }
 
-    private static ClientCertificate clientCertificate(String prefix, String word) throws TlsProblem {
-        if (word.isEmpty()) {
+    private static ClientCertificate clientCertificate(String prefix, String value) throws TlsProblem {
+        if (value.isEmpty()) {
             return ClientCertificate.NEED;
         }
         try {
-            return ClientCertificate.valueOf(word.toUpperCase(Locale.ROOT));
+            return ClientCertificate.valueOf(value.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
             throw new TlsProblem(
                     prefix + "clientAuth",
-                    "\"" + word + "\" is not a client authentication mode",
+                    "\"" + value + "\" is not a client authentication mode",
                     "none, want or need");
         }
     }
@@ -160,17 +161,17 @@ public record TlsSettings(
     /** Accepts only true and false. Otherwise a value such as "yes" would silently disable a check. */
     private static boolean flag(String prefix, UnaryOperator<String> own, String name, boolean fallback)
             throws TlsProblem {
-        String word = own.apply(name);
-        if (!word.isEmpty() && !word.equalsIgnoreCase("true") && !word.equalsIgnoreCase("false")) {
-            throw new TlsProblem(prefix + name, "\"" + word + "\" is not a boolean", "true or false");
+        String value = own.apply(name);
+        if (!value.isEmpty() && !value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+            throw new TlsProblem(prefix + name, "\"" + value + "\" is not a boolean", "true or false");
         }
-        return word.isEmpty() ? fallback : Boolean.parseBoolean(word);
+        return value.isEmpty() ? fallback : Boolean.parseBoolean(value);
     }
 
     private static List<String> splitList(String list) {
         return Arrays.stream(list.split(","))
                 .map(String::strip)
-                .filter(word -> !word.isEmpty())
+                .filter(value -> !value.isEmpty())
                 .toList();
     }
 }

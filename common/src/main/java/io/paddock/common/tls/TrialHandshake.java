@@ -8,8 +8,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * Tests a server's TLS context by starting a handshake in memory. Java may support each of the versions, the cipher
- * suites and the key, although no client could connect with their combination.
+ * Tests a server's TLS context by starting a handshake in memory. This finds settings in which Java supports the TLS versions, the cipher
+ * suites and the key individually, but no client could connect with their combination.
  */
 final class TrialHandshake {
 

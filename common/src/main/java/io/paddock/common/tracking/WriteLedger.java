@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The tracked writes of one client that have no result yet. After a lost connection, this class decides which of them are sent again.
+ * Records one client's tracked writes that have no result yet. A write is <em>tracked</em> if the servers remember its result (see
+ * {@link TrackedXid}). A write is <em>lost</em> if its connection closed before the response arrived. After reconnecting, the client asks a
+ * server for the status of each lost write, and this class decides which writes are sent again.
  *
- * <p>The client sends no other write while {@link #hasLostWrites}, so all lost writes are from one connection. A write is sent again only if
- * neither it nor any later write was executed. So the executed writes are always in the order in which they were first sent.
+ * <p>The client sends no other write while {@link #hasLostWrites} is true, so all lost writes are from one connection. A write is sent
+ * again only if neither it nor any later write was executed. So the executed writes are always in the order in which they were first sent.
  *
  * <p>Owned by the client's I/O thread.
  *
@@ -28,34 +30,41 @@ public final class WriteLedger<W> {
     private final Consumer<W> sendAgain;
     private final Consumer<W> skip;
 
-    /** Sent on the current connection, oldest first. */
-    private final ArrayDeque<Entry<W>> unanswered = new ArrayDeque<>();
+    /** The writes that await a response on the current connection, oldest first. */
+    private final ArrayDeque<Entry<W>> pending = new ArrayDeque<>();
 
-    /** Sent on an earlier connection, oldest first. No server has reported their status yet. */
+    /** The writes that were sent on an earlier connection and got no response, oldest first. No server has reported their status yet. */
     private final ArrayDeque<Entry<W>> lost = new ArrayDeque<>();
 
-    /** Lost and not executed. They are older than the writes in {@link #lost}, whose status decides whether they may be sent again. */
+    /**
+     * The lost writes that are known not to have been executed. They are older than the writes in {@link #lost}, whose status decides
+     * whether they may be sent again.
+     */
     private final ArrayDeque<Entry<W>> notExecuted = new ArrayDeque<>();
 
-    /** Continues across connections, so that a late write of an old connection is never mistaken for a newer write. */
+    /**
+     * Counts the tracked writes. It is not reset for a new connection, so that a late write of an old connection is never mistaken for a
+     * newer write.
+     */
     private int sequence;
 
     /** How many times the client has added credentials. */
     private int credentials;
 
-    /** A lower bound: the transactions of the writes in {@link #unanswered} have higher zxids. */
-    private long answeredZxid;
+    /** A lower bound: the transactions of the writes in {@link #pending} have higher zxids. */
+    private long lastResponseZxid;
 
     /** The transactions of the writes in {@link #lost} have higher zxids. */
     private long lostAfterZxid;
 
-    /** See {@link #onDiscarded}. */
+    /** True if the server has announced that it discarded the pending writes of the current connection. */
     private boolean discarded;
     /** False while the client continues a session that another client has created. */
     private boolean createdSession;
 
     /**
-     * Both consumers get writes that were not executed and never will be, oldest first. They must not call this ledger.
+     * Creates a ledger. Both consumers receive writes that were not executed and never will be, oldest first. The consumers must not call
+     * this ledger.
      *
      * @param sendAgain receives a write that the client must send again, with a new xid and before any newer request
      * @param skip receives a write that must fail instead
@@ -77,19 +86,19 @@ public final class WriteLedger<W> {
 
     /** Called when the server of a new connection has offered tracking with this zxid. */
     public void onOffer(long zxid) {
-        answeredZxid = zxid;
+        lastResponseZxid = zxid;
         discarded = false;
     }
 
     /** Returns the xid for the next write. */
     public int nextXid() {
-        return TrackedXid.of(sequence, unanswered.size());
+        return TrackedXid.of(sequence, pending.size());
     }
 
     /** Called after the write was sent with {@link #nextXid}. */
     public void onSent(W write, OpCode type) {
         assert !hasLostWrites() : "a new write would overtake the lost ones";
-        unanswered.add(new Entry<>(write, nextXid(), type, credentials));
+        pending.add(new Entry<>(write, nextXid(), type, credentials));
         sequence++;
     }
 
@@ -99,15 +108,15 @@ public final class WriteLedger<W> {
     }
 
     /**
-     * Called with the header of each response, including pings. Responses arrive in order, and a response's zxid does not cover any later
-     * write of its connection.
+     * Called with the header of each response, including pings. Responses arrive in order, and every later write on the connection gets a
+     * higher zxid than the zxid in the response.
      */
     public void onResponse(int xid, OpCode type, long zxid) {
         if (TrackedXid.isTracked(xid)) {
-            unanswered.remove();
+            pending.remove();
         }
-        if (type != OpCode.SYNC) { // A sync is the exception: a later write may have completed it.
-            answeredZxid = Math.max(answeredZxid, zxid);
+        if (type != OpCode.SYNC) { // The zxid in a sync response may be that of a later write.
+            lastResponseZxid = Math.max(lastResponseZxid, zxid);
         }
     }
 
@@ -117,10 +126,10 @@ public final class WriteLedger<W> {
     }
 
     public void onDisconnected() {
-        if (!unanswered.isEmpty()) {
-            lost.addAll(unanswered);
-            unanswered.clear();
-            lostAfterZxid = answeredZxid;
+        if (!pending.isEmpty()) {
+            lost.addAll(pending);
+            pending.clear();
+            lostAfterZxid = lastResponseZxid;
             while (discarded && hasLostWrites()) {
                 resolveOldest(WriteStatus.NOT_EXECUTED);
             }
@@ -131,7 +140,7 @@ public final class WriteLedger<W> {
         return !lost.isEmpty();
     }
 
-    /** Returns the write that the next {@link #resolveOldest} concerns, or null. */
+    /** Returns the oldest lost write, which the next call of {@link #resolveOldest} resolves, or null if there is none. */
     public W oldestLost() {
         return lost.isEmpty() ? null : lost.element().write;
     }

@@ -1,9 +1,9 @@
 package io.paddock.common.wire;
 
 /**
- * Reads and writes big-endian numbers in byte arrays, for code that runs mostly during startup. A {@code VarHandle}
- * access is one instruction after C2 has compiled it, but 10 profiled calls before that. These methods cost a few
- * shifts from the first call.
+ * Reads and writes big-endian numbers in byte arrays, for code that runs mostly during startup. A {@code VarHandle} access is a single
+ * instruction once the JIT compiler (C2) has optimized it, but takes 10 method calls until then. These methods need only a few shifts, even
+ * before they are optimized.
  */
 public final class BigEndian {
     private BigEndian() {}
