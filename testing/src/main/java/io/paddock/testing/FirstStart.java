@@ -5,7 +5,8 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads Netty in parallel with the rest of a process's first server start. Both take about the same time. Thread-safe.
+ * Speeds up the first server start in a process, by loading Netty's classes on a background thread. Loading Netty takes about as long as
+ * the rest of the start. Thread-safe.
  */
 final class FirstStart {
 
@@ -30,7 +31,7 @@ final class FirstStart {
     }
 
     /** Runs {@code start}, and then waits until Netty is loaded. */
-    static <T> T beside(Supplier<T> start) {
+    static <T> T whileLoadingNetty(Supplier<T> start) {
         T started = start.get();
         try {
             LOADING.join();

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 
 /**
- * Wraps the disk for one run of a server. All operations pass through until the test makes the disk fail or kills the
- * server; after that, writes fail. A restarted server gets a new wrapper around the same disk. Tests of an application
+ * A disk wrapper that injects write failures. It is used for one run of a server. All operations pass through until the test makes the disk
+ * fail or kills the server; after that, writes fail. A restarted server gets a new wrapper around the same disk. Tests of an application
  * that embeds a server can also use this class. Thread-safe.
  */
 public final class FragileDisk implements Disk {

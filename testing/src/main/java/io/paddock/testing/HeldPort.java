@@ -7,12 +7,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * Reserves a port that the operating system has chosen until {@link #close}, whether or not a server listens on it. So
- * a restarted server keeps its port.
+ * Reserves an ephemeral port until {@link #close} is called, whether or not a server listens on it. So a restarted server keeps its port.
  *
- * <p>A socket binds the port and never listens. Linux lets a server with {@code SO_REUSEADDR} listen on that port, and
- * does not assign it to any other socket. On systems that do not allow this, the port is released at once, and any
- * process can take it until the server listens.
+ * <p>A socket binds the port and never listens. Linux lets a server with {@code SO_REUSEADDR} listen on that port, and does not assign it
+ * to any other socket. On systems that do not allow this, the port is released at once, and any process can take it until the server
+ * listens.
  */
 final class HeldPort implements AutoCloseable {
 

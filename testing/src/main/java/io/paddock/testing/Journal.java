@@ -11,7 +11,7 @@ final class Journal {
     private final ArrayDeque<String> lines = new ArrayDeque<>();
     private long omitted;
 
-    /** @param actor the subject of the line: a client, the test or the server */
+    /** @param actor the party that acted: a client, the test or the server */
     void add(String actor, String action) {
         long micros = (System.nanoTime() - startNanos) / 1_000;
         String line = String.format("%7d.%03d ms  %s %s", micros / 1_000, micros % 1_000, actor, action);

@@ -11,11 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A clock that only a test advances. It advances one tick at a time. The work that is due at a tick is on disk and
- * visible before the next tick, so events happen in time order, and in the same order in every run.
+ * A clock that only a test advances. It advances one tick at a time. The work that is due at a tick, such as expiring sessions, is
+ * committed and applied before the next tick. So events happen in time order, and in the same order in every run.
  *
- * <p>Any thread may read the clock. One caller at a time advances it, on the replica thread of the server that expires
- * sessions.
+ * <p>Any thread may read the clock. One caller at a time advances it, on the replica thread of the server that expires sessions.
  */
 final class ManualTime implements ServerClock {
 
@@ -43,8 +42,8 @@ final class ManualTime implements ServerClock {
      */
     synchronized void pass(Duration duration, TestServer leader, Collection<Long> liveSessions) {
         long endMs = Math.addExact(nowMs, duration.toMillis());
-        int tickMs = leader.inside().config().sessions().tickMs();
-        ReplicaThread thread = leader.inside().replicaThread();
+        int tickMs = leader.parts().config().sessions().tickMs();
+        ReplicaThread thread = leader.parts().replicaThread();
         while (nowMs < endMs) {
             CompletableFuture<Boolean> done = new CompletableFuture<>();
             thread.post(() -> {

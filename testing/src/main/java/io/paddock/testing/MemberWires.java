@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The connections between one server of an ensemble and the other servers. Thread-safe. */
+/**
+ * Tracks the connections between one server of an ensemble and the other servers, so that a test can simulate a network partition.
+ * Thread-safe.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // No code needs the result of closing a connection.
 final class MemberWires implements Consumer<Channel> {
 

@@ -35,7 +35,7 @@ public final class PaddockExtension
     private static final Namespace NAMESPACE = Namespace.create(PaddockExtension.class);
 
     /** The servers that are closed together with one context. */
-    private static final class Opened {
+    private static final class OpenServers {
         private final List<AutoCloseable> servers = Collections.synchronizedList(new ArrayList<>());
         /** The fields to clear on close, so that a reused test instance gets new servers. */
         private final List<ServerField> fields = new ArrayList<>();
@@ -87,14 +87,14 @@ public final class PaddockExtension
     }
 
     private static void fillStatic(ExtensionContext context, ServerField field) {
-        Opened opened = opened(context);
+        OpenServers opened = opened(context);
         StaticServers.Slot slot = StaticServers.slot(field);
         AutoCloseable started = slot.acquire(() -> start(context, field.type()));
         if (started != null) {
             opened.slots.add(slot);
             opened.shared.add(started);
         } else if (field.value() != null && StaticServers.isInBaseClass(field, context.getRequiredTestClass())) {
-            opened.shared.add(field.value()); // Its initializer runs only once, so the server lives as long as the JVM.
+            opened.shared.add(field.value()); // The field is initialized only once, so never close its server.
         } else {
             adopt(context, field.value());
         }
@@ -103,7 +103,7 @@ public final class PaddockExtension
     private static void fill(ExtensionContext context, ServerField field) {
         if (field.isEmpty()) {
             AutoCloseable server = start(context, field.type());
-            Opened opened = opened(context);
+            OpenServers opened = opened(context);
             opened.servers.add(server);
             field.set(server);
             opened.fields.add(field);
@@ -141,7 +141,7 @@ public final class PaddockExtension
         return context.getTestClass().map(ServerField::ofClass).orElse(List.of());
     }
 
-    /** Includes the instances that enclose a nested test. */
+    /** Returns the server fields of the test instance, and of the instances that enclose a nested test. */
     private static List<ServerField> instanceFields(ExtensionContext context) {
         return context.getTestInstances().stream()
                 .flatMap(instances -> instances.getAllInstances().stream())
@@ -188,9 +188,9 @@ public final class PaddockExtension
     }
 
     @SuppressWarnings("deprecation") // The replacement method is not in JUnit 5.
-    private static Opened opened(ExtensionContext context) {
+    private static OpenServers opened(ExtensionContext context) {
         ExtensionContext.Store store = context.getStore(NAMESPACE);
-        return store.getOrComputeIfAbsent(context.getUniqueId(), id -> new Opened(), Opened.class);
+        return store.getOrComputeIfAbsent(context.getUniqueId(), id -> new OpenServers(), OpenServers.class);
     }
 
     @Override
@@ -224,20 +224,20 @@ public final class PaddockExtension
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw withLastWords(context, failure);
+        throw withRecentEvents(context, failure);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw withLastWords(context, failure);
+        throw withRecentEvents(context, failure);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw withLastWords(context, failure);
+        throw withRecentEvents(context, failure);
     }
 
-    private static Throwable withLastWords(ExtensionContext context, Throwable failure) {
+    private static Throwable withRecentEvents(ExtensionContext context, Throwable failure) {
         withParents(context)
                 .flatMap(each -> opened(each).all().stream())
                 .distinct()

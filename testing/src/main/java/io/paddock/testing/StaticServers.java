@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Tracks the servers in static fields, which several test classes can inherit. The state is static like those fields: a build tool may start JUnit
- * again for each class in one JVM. Thread-safe.
+ * Tracks the servers in static fields, which several test classes can inherit. The state must be static too, because a build tool may start
+ * JUnit again for each class in one JVM. Thread-safe.
  */
 final class StaticServers {
 

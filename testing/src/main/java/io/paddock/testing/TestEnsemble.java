@@ -189,9 +189,9 @@ public final class TestEnsemble implements AutoCloseable {
         leader().passTime(duration);
     }
 
-    Set<Long> heardSessions() {
+    Set<Long> connectedSessions() {
         Set<Long> sessions = new TreeSet<>();
-        members.forEach(member -> sessions.addAll(member.heardSessions()));
+        members.forEach(member -> sessions.addAll(member.connectedSessions()));
         return sessions;
     }
 
@@ -205,7 +205,7 @@ public final class TestEnsemble implements AutoCloseable {
         member.memberWires().cutOff();
     }
 
-    /** Ends the partition that {@link #cutOff} began, so that the server can rejoin. */
+    /** Heals the partition that {@link #cutOff} has created, so that the server can rejoin. */
     public void reconnect(TestServer member) {
         member.journal().add("test", "connects server " + member.id() + " with the others");
         member.memberWires().connect();

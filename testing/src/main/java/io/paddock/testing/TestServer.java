@@ -93,7 +93,7 @@ public final class TestServer implements AutoCloseable {
      * @throws IllegalArgumentException if a setting is invalid; the message lists all errors
      */
     public static TestServer start(TestSetup setup) {
-        return FirstStart.beside(() -> started(setup));
+        return FirstStart.whileLoadingNetty(() -> started(setup));
     }
 
     private static TestServer started(TestSetup setup) {
@@ -191,7 +191,7 @@ public final class TestServer implements AutoCloseable {
         return running != null && running.isServing();
     }
 
-    ServerParts inside() {
+    ServerParts parts() {
         EmbeddedServer running = server;
         if (running == null) {
             throw new IllegalStateException("The server is not running; call startAgain()");
@@ -218,7 +218,7 @@ public final class TestServer implements AutoCloseable {
                     "This server runs in real time; passTime() needs a server without realTime()");
         }
         TestServer sessionLeader = sessionLeader();
-        Set<Long> liveSessions = ensemble == null ? heardSessions() : ensemble.heardSessions();
+        Set<Long> liveSessions = ensemble == null ? connectedSessions() : ensemble.connectedSessions();
         Set<Long> before = sessionLeader.sessions();
         time.pass(duration, sessionLeader, liveSessions);
         before.removeAll(sessionLeader.sessions());
@@ -232,23 +232,23 @@ public final class TestServer implements AutoCloseable {
         return ensemble == null ? this : ensemble.leader();
     }
 
-    /** Returns the sessions whose heartbeats currently reach this server. */
-    Set<Long> heardSessions() {
+    /** Returns the sessions that have an open, unfrozen connection to this server. */
+    Set<Long> connectedSessions() {
         if (server == null) {
             return Set.of();
         }
         // Wait until earlier disconnects have been processed: the event loops first read the end of the stream, and
         // then run the tasks that report it.
-        ManualTime.await(wires.nextLook());
-        ManualTime.await(inside().clients().port().ask(shard -> true));
-        return wires.heardSessions();
+        ManualTime.await(wires.nextPoll());
+        ManualTime.await(parts().clients().port().ask(shard -> true));
+        return wires.connectedSessions();
     }
 
     // Faults.
 
     /** Returns the IDs of the open sessions, in ascending order. */
     public Set<Long> sessions() {
-        return ManualTime.await(inside().replicaThread()
+        return ManualTime.await(parts().replicaThread()
                 .ask(replica -> new TreeSet<>(replica.tree().sessions().keySet())));
     }
 
@@ -265,7 +265,7 @@ public final class TestServer implements AutoCloseable {
                     "There is no session 0x" + Long.toHexString(session) + ". Open sessions: " + text(open));
         }
         journal.add("test", "expires session 0x" + Long.toHexString(session));
-        ReplicaThread sessionLeader = sessionLeader().inside().replicaThread();
+        ReplicaThread sessionLeader = sessionLeader().parts().replicaThread();
         WriteRequest close = new WriteRequest(null, session, 0, OpCode.CLOSE_SESSION, null, List.of());
         sessionLeader.post(() -> sessionLeader.replica().clients().onWrite(close, null));
         ManualTime.settle(sessionLeader);
@@ -317,15 +317,15 @@ public final class TestServer implements AutoCloseable {
         wires.silence();
     }
 
-    /** Ends {@link #fallSilent}, and delivers the delayed requests and responses. */
+    /** Unfreezes the connections after {@link #fallSilent}, and delivers the delayed requests and responses. */
     public void speakAgain() {
         journal.add("test", "unfreezes the server's connections");
         wires.speak();
     }
 
     /**
-     * Makes the disk fail at the next write. The server then acknowledges no more writes, and stops serving.
-     * {@link #startAgain} repairs the disk, which still has all acknowledged writes.
+     * Makes the disk fail at its next write. The server then acknowledges no more writes, and stops serving. {@link #startAgain} repairs
+     * the disk, which still has all acknowledged writes.
      */
     public synchronized void failDisk() {
         journal.add("test", "makes the disk fail");
@@ -348,7 +348,7 @@ public final class TestServer implements AutoCloseable {
     public synchronized void stop() {
         if (server != null) {
             journal.add("test", "stops the server");
-            wires.end();
+            wires.onServerStop();
             EmbeddedServer stopped = server;
             server = null;
             stopped.close();

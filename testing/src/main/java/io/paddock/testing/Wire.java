@@ -19,14 +19,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Intercepts one client connection between the socket and the server. It records the traffic in the journal, and breaks
- * or freezes the connection as {@link Wires} directs. Owned by its event loop, except for {@link #sessionId},
- * {@link #release}, {@link #nextLook}, {@link #forget} and {@link #cut}.
+ * Intercepts one client connection between the socket and the server. It records the traffic in the {@link Journal}, and breaks or freezes
+ * the connection as {@link Wires} directs. While the connection is frozen, its traffic is held in queues. Accessed only by its event loop,
+ * except for {@link #sessionId}, {@link #release}, {@link #nextPoll}, {@link #discardHeldTraffic} and {@link #cut}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // No code needs the result of closing a connection.
 final class Wire extends ChannelDuplexHandler {
 
-    /** A larger length is not a frame, but a four-letter command or TLS. Such traffic passes through without inspection. */
+    /**
+     * A larger value in the length field means that the client has sent a four-letter command or a TLS record instead of a frame. Such
+     * traffic passes through without inspection.
+     */
     private static final int LENGTH_MAX = 0x10000000;
 
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
@@ -102,7 +105,7 @@ final class Wire extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        if (broken || (heldInput.isEmpty() && !wires.isSilent())) {
+        if (broken || (heldInput.isEmpty() && !wires.isFrozen())) {
             receive(ctx, message);
         } else {
             heldInput.add(message); // Queue it after the held input, to preserve the order.
@@ -187,7 +190,7 @@ final class Wire extends ChannelDuplexHandler {
 
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
-        if (broken || (heldOutput.isEmpty() && !wires.isSilent())) {
+        if (broken || (heldOutput.isEmpty() && !wires.isFrozen())) {
             pass(ctx, message, promise);
         } else {
             heldOutput.add(new Output(message, promise)); // Queue it after the held output, to preserve the order.
@@ -289,11 +292,11 @@ final class Wire extends ChannelDuplexHandler {
     /** Delivers the held input and output. */
     void release() {
         execute(() -> {
-            while (!heldInput.isEmpty() && !wires.isSilent()) {
+            while (!heldInput.isEmpty() && !wires.isFrozen()) {
                 receive(context, heldInput.remove());
             }
             context.fireChannelReadComplete();
-            while (!heldOutput.isEmpty() && !wires.isSilent()) {
+            while (!heldOutput.isEmpty() && !wires.isFrozen()) {
                 Output output = heldOutput.remove();
                 pass(context, output.message, output.promise);
             }
@@ -305,14 +308,14 @@ final class Wire extends ChannelDuplexHandler {
      * Returns a future that completes after the event loop has polled the socket again. A plain task could run in the same iteration as the
      * task before it, whereas a scheduled task runs only after the next poll.
      */
-    CompletableFuture<Void> nextLook() {
+    CompletableFuture<Void> nextPoll() {
         CompletableFuture<Void> polled = new CompletableFuture<>();
         execute(() -> context.executor().schedule(() -> polled.complete(null), 0, TimeUnit.NANOSECONDS));
         return polled;
     }
 
     /** Discards the held input and output. */
-    void forget() {
+    void discardHeldTraffic() {
         execute(this::dropAll);
     }
 

@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 /** All client connections of one server, and the faults to inject into them. Thread-safe. */
 final class Wires implements Consumer<Channel> {
 
-    /** The point in the next write at which that write's connection breaks. */
+    /**
+     * When to break the connection that sends the next write request: before the server reads the request, before the response, or after
+     * it.
+     */
     enum Break {
         BEFORE_WRITE,
         BEFORE_ANSWER,
@@ -23,7 +26,7 @@ final class Wires implements Consumer<Channel> {
     private final Set<Wire> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger clients = new AtomicInteger();
     private final AtomicReference<Break> nextBreak = new AtomicReference<>();
-    private volatile boolean silent;
+    private volatile boolean frozen;
     private volatile boolean cut;
 
     Wires(Journal journal) {
@@ -52,17 +55,18 @@ final class Wires implements Consumer<Channel> {
         return nextBreak.get() == null ? null : nextBreak.getAndSet(null);
     }
 
-    boolean isSilent() {
-        return silent;
+    boolean isFrozen() {
+        return frozen;
     }
 
+    /** Freezes the connections: their traffic is queued in both directions until {@link #speak} is called. */
     void silence() {
-        silent = true;
+        frozen = true;
     }
 
-    /** Unfreezes the connections, and delivers the held traffic in both directions. */
+    /** Unfreezes the connections, and delivers the requests and responses that were queued meanwhile. */
     void speak() {
-        silent = false;
+        frozen = false;
         open.forEach(Wire::release);
     }
 
@@ -80,21 +84,23 @@ final class Wires implements Consumer<Channel> {
         breakAll();
     }
 
-    /** Called when the server stops gracefully. Unfreezes the connections, and discards the held traffic. */
-    void end() {
-        silent = false;
-        open.forEach(Wire::forget);
+    /**
+     * Called when the server stops gracefully. Unfreezes the connections, and discards the traffic that was queued while they were frozen.
+     */
+    void onServerStop() {
+        frozen = false;
+        open.forEach(Wire::discardHeldTraffic);
     }
 
     /** Returns a future that completes when all sockets have been polled after this call. */
-    CompletableFuture<Void> nextLook() {
-        return CompletableFuture.allOf(open.stream().map(Wire::nextLook).toArray(CompletableFuture<?>[]::new));
+    CompletableFuture<Void> nextPoll() {
+        return CompletableFuture.allOf(open.stream().map(Wire::nextPoll).toArray(CompletableFuture<?>[]::new));
     }
 
     /** Returns the sessions that have an open connection. The set is empty while the connections are frozen. */
-    Set<Long> heardSessions() {
+    Set<Long> connectedSessions() {
         Set<Long> sessions = new TreeSet<>();
-        if (!silent) {
+        if (!frozen) {
             open.forEach(wire -> sessions.add(wire.sessionId()));
             sessions.remove(0L);
         }

@@ -1,10 +1,10 @@
 /**
- * Real servers inside a test: {@link io.paddock.testing.TestServer} is a single server, and
- * {@link io.paddock.testing.TestEnsemble} is an ensemble. The servers accept any client on a local port, keep their
- * data in memory, and are serving when the call that starts them returns.
+ * Real servers inside a test: {@link io.paddock.testing.TestServer} is a single server, and {@link io.paddock.testing.TestEnsemble} is an
+ * ensemble. The servers accept any client on a local port, keep their data in memory, and are serving when the call that starts them
+ * returns.
  *
- * <p>Their clock advances only when the test advances it, and does so without waiting. Methods inject the faults that
- * occur in production. {@link io.paddock.testing.PaddockTest} provides the servers to JUnit tests.
+ * <p>The servers use a manual clock, so a test can skip ahead in time without waiting. A test can also inject the faults that occur in
+ * production. {@link io.paddock.testing.PaddockTest} provides the servers to JUnit tests.
  *
  * <p><b>Uses:</b> the embedded server in {@code io.paddock.server.embedded}, and its test hooks in
  * {@code io.paddock.server.runtime.machine}.
