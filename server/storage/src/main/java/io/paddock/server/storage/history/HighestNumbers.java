@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Raises the sequence counters and data versions of a {@link PastSubtree} and its parent to the highest values that the files show for each
- * path. Values before and after the restore point count, even if the znode was deleted and recreated. A number that has overflowed counts as
- * {@link Integer#MAX_VALUE}.
+ * Prepares a {@link PastSubtree} for a restore, so that the restored znodes do not reuse numbers that clients have seen. It raises the
+ * sequence counters and data versions of the subtree and its parent to the highest values that the snapshots and logs show for each path.
+ *
+ * <p>The <em>restore point</em> is the zxid before which the subtree was rebuilt. Values from both before and after that point count, even
+ * if the znode was deleted and recreated. A number that has overflowed counts as {@link Integer#MAX_VALUE}.
  *
  * <p>Used by one thread.
  */
@@ -35,12 +37,14 @@ public final class HighestNumbers {
     }
 
     /**
-     * Raises the numbers to those in this source. Returns the first zxid at or after the restore point that is followed by a gap, or
-     * {@link #NO_GAP}. The first source must be the one that the tree was rebuilt from.
+     * Raises the numbers to the highest values in these snapshots and logs. The first call must pass the files from which the tree was
+     * rebuilt.
+     *
+     * @return the first zxid at or after the restore point after which transactions are missing, or {@link #NO_GAP}
      */
     public long raiseFrom(HistorySource source) throws IOException {
         try (RetainedLogs logs = new RetainedLogs(source)) {
-            foundRestorePoint |= logs.logOf(beforeZxid) >= 0; // Its log may have been purged since the rebuild.
+            foundRestorePoint |= logs.logOf(beforeZxid) >= 0; // The log may have been purged meanwhile.
             long gapAfter = foundRestorePoint ? NO_GAP : beforeZxid;
             for (int log = 0; log <= logs.logOf(Long.MAX_VALUE); log++) {
                 if (!logs.scan(log, Long.MAX_VALUE, this::onChange) && log >= logs.logOf(beforeZxid)) {

@@ -3,12 +3,12 @@ package io.paddock.server.storage.history;
 import java.util.List;
 
 /**
- * The result of a search.
+ * One page of znode changes, as returned by a {@link HistorySearch}.
  *
  * @param changes newest first
  * @param next where the next page begins; null if the search has reached the oldest log
  * @param oldest the oldest transaction in the logs; null if there is none
- * @param gaps the gaps in the part of the history that this page covers, oldest first
+ * @param gaps the ranges of transactions that are missing from the part of the history that this page covers, oldest first
  * @param warnings sentences about other reasons why changes may be missing
  * @param transactions the number of transactions that the search has read to find the changes
  */

@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.Set;
 
 /**
- * Selects one page of changes.
+ * The filters of a {@link HistorySearch}, which select one page of znode changes.
  *
  * @param recursive includes the descendants of the path
  * @param sinceMs the earliest time, inclusive, by the clock of the leader that made the transaction
  * @param untilMs the latest time, inclusive
  * @param session null for all sessions
- * @param routine false omits the routine changes of locks: creating an ephemeral or a container, and every delete by the ephemeral's own
- *     session or by the server
+ * @param routine false to omit the frequent changes that locks cause. These are the creation of an ephemeral or a container, the deletion
+ *     of an ephemeral by its own session, and every deletion by the server.
  * @param before selects only changes before this position
  * @param limit the maximum number of changes on the page
  */
@@ -51,7 +51,7 @@ public record HistoryQuery(
                 && Arrays.equals(bytes, from, from + own, path.utf8(), 0, own);
     }
 
-    /** Checks everything but the path. */
+    /** True if the change passes all filters. The path is not checked: see {@link #covers}. */
     boolean accepts(LoggedChange change) {
         return change.timeMs >= sinceMs
                 && change.timeMs <= untilMs

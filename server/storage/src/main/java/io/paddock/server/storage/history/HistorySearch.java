@@ -10,7 +10,7 @@ import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 
-/** Finds one page of the changes of a znode or a subtree. Used once, by one thread. */
+/** Searches the transaction logs for one page of changes to a znode or a subtree, newest first. Used once, by one thread. */
 public final class HistorySearch {
 
     /** The estimated heap overhead of one change. */

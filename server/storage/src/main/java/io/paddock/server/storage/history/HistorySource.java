@@ -5,17 +5,20 @@ import io.paddock.server.storage.recovery.DataDirs;
 import java.util.function.LongConsumer;
 
 /**
- * The files to search.
+ * The snapshots and logs that a history search reads, and the limits on that search. The search returns its results in pages.
  *
- * @param committedZxid the newest transaction that is known to be committed, or {@link #UNKNOWN}. Later records are ignored. A running server must
- *     determine it before the search lists the files.
+ * @param committedZxid the newest transaction that is known to be committed, or {@link #UNKNOWN}. Later records are ignored. A running
+ *     server must determine it before the search lists the files.
  * @param memoryBytes the heap that a search may use, in addition to the buffer for one record
  * @param onRead receives the number of bytes read, about every 256 KiB. It may block to throttle the search, or throw to abort it.
  */
 public record HistorySource(
         Disk disk, DataDirs directories, long committedZxid, long memoryBytes, LongConsumer onRead) {
 
-    /** The value of {@code committedZxid} if only the files are available. They do not show whether their last transactions were committed. */
+    /**
+     * The value of {@code committedZxid} if no running server can supply it. The files alone do not show whether their last transactions
+     * were committed.
+     */
     public static final long UNKNOWN = Long.MAX_VALUE;
 
     /**

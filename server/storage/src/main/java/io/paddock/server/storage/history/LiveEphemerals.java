@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tracks the ephemerals that a query covers, and reports their deletion if a closeSession record does not list them. The ephemerals that are
- * older than the logs come from a snapshot. Owned by the searching thread.
+ * Tracks the ephemerals under the path of a {@link HistoryQuery} while the logs are scanned. Some closeSession records do not list the
+ * deleted ephemerals, so this class reports those deletions instead. It reads the ephemerals that are older than the logs from a snapshot.
+ * Owned by the searching thread.
  */
 final class LiveEphemerals implements ChangeVisitor {
 
@@ -32,7 +33,7 @@ final class LiveEphemerals implements ChangeVisitor {
 
     private final Map<Path, Long> owners = new HashMap<>();
 
-    /** Sorted, so that every page gives a session's ephemerals the same positions. */
+    /** The paths of each session's ephemerals. They are sorted, so that each deletion gets the same {@link Position} in every search. */
     private final Map<Long, Set<Path>> bySession = new HashMap<>();
 
     private long bytes;

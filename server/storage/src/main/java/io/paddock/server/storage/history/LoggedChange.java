@@ -9,8 +9,8 @@ import io.paddock.server.txn.TxnHeader;
 import java.util.Arrays;
 
 /**
- * A change as it is stored in a log, before it is decoded. A scan reuses one instance, so that it creates no garbage in
- * a running server. Owned by the searching thread.
+ * A znode change as it is stored in a transaction log, before it is decoded. A scan reuses one instance, so that it creates no garbage in a
+ * running server. Owned by the searching thread.
  */
 final class LoggedChange {
 
@@ -21,7 +21,7 @@ final class LoggedChange {
     OpCode type;
     Cause cause;
 
-    /** The number of the log, and the range of the change's body in that file. */
+    /** The index of the log file in {@link RetainedLogs}. The next two fields locate the change's body in that file. */
     int log;
 
     long bodyOffset;
@@ -30,7 +30,7 @@ final class LoggedChange {
     /** The path of an ephemeral that was deleted with its session. Such a change has no body. Null for other changes. */
     Path ephemeral;
 
-    /** Holds the path, which is the first field of every body. Valid only during the visitor's call. */
+    /** Holds the path, which is the first field of every body. Valid only during a call of the {@link ChangeVisitor}. */
     byte[] bytes;
 
     int pathFrom;

@@ -9,8 +9,8 @@ import java.util.Iterator;
 import java.util.Map;
 
 /**
- * Keeps the positions of the last changes that match a query, during a scan from old to new. Owned by the searching
- * thread.
+ * Collects the newest changes that match a {@link HistoryQuery} while a log is scanned from old to new. It stores only the position of each
+ * change, not its data. Owned by the searching thread.
  */
 final class NewestMatches implements ChangeVisitor {
 
@@ -43,18 +43,18 @@ final class NewestMatches implements ChangeVisitor {
         if ((!query.routine() && isRoutine(change)) || !query.accepts(change)) {
             return;
         }
-        LoggedChange place = matches.size() == limit ? dropOldest() : new LoggedChange();
-        place.copyFrom(change);
-        matches.add(place);
-        pathBytes += bytesOf(place);
+        LoggedChange copy = matches.size() == limit ? dropOldest() : new LoggedChange();
+        copy.copyFrom(change);
+        matches.add(copy);
+        pathBytes += bytesOf(copy);
         while (pathBytes > pathBytesMax && matches.size() > 1) {
             dropOldest();
         }
     }
 
     /**
-     * True for the routine changes of locks. Recognizes a delete only if this scan has seen the ephemeral's creation and had memory to
-     * record it. {@link PreviousStates} classifies the other deletes.
+     * True for the frequent changes that locks cause (see {@link HistoryQuery#routine}). Recognizes a delete only if this scan has seen the
+     * ephemeral's creation and had memory to record it. {@link PreviousStates} classifies the other deletes.
      */
     private boolean isRoutine(LoggedChange change) {
         Operation operation = Operation.of(change.type);
@@ -79,7 +79,10 @@ final class NewestMatches implements ChangeVisitor {
         metUnlistedClose |= query.accepts(close);
     }
 
-    /** Whether changes may be missing that only {@link LiveEphemerals} can find. */
+    /**
+     * True if the scan has seen a closeSession record that does not list its ephemerals. Only {@link LiveEphemerals} can find those
+     * deletions.
+     */
     boolean metUnlistedClose() {
         return metUnlistedClose;
     }
@@ -89,7 +92,7 @@ final class NewestMatches implements ChangeVisitor {
         return metPath;
     }
 
-    /** Whether older matches did not fit. */
+    /** True if older matches were dropped because of the count limit or the memory limit. */
     boolean hasDropped() {
         return dropped;
     }

@@ -18,8 +18,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Rebuilds one subtree as it was before a transaction, from a snapshot and the later logs, or from a complete set of logs. The tree holds
- * only that subtree and its ancestors, so a running server has enough memory for it. Used once, by one thread.
+ * Rebuilds one subtree as it was before a transaction, from a snapshot and the later logs. If the logs go back to the very first
+ * transaction, no snapshot is needed. The result contains only that subtree and its ancestors, so that it fits into the heap of a running
+ * server. Used once, by one thread.
  */
 public final class PastSubtree {
 
@@ -97,8 +98,8 @@ public final class PastSubtree {
     }
 
     /**
-     * True if the transaction was applied to an empty tree, which its digest shows. The zxid is not enough: an ensemble can begin in any
-     * epoch, and also with the data of a standalone server.
+     * True if this is the first transaction ever, which was applied to an empty tree. The transaction's digest shows that. The zxid is not
+     * enough: an ensemble can begin in any epoch, and also with the data of a standalone server.
      */
     private boolean isFirstEver(LoggedTxn txn) {
         if (txn == null || Zxid.counter(txn.zxid()) != 1) {
@@ -162,14 +163,14 @@ public final class PastSubtree {
             }
         }
         for (Gap gap : logs.gaps().headMap(beforeZxid).values()) {
-            // The snapshot that a server received from its leader closes the gap before it.
-            if (gap.before() > snapshotZxid && (gap.after() >= snapshotZxid || !closes(snapshotZxid, gap))) {
+            // A gap is harmless if the snapshot, such as one from the leader, contains the missing transactions.
+            if (gap.before() > snapshotZxid && (gap.after() >= snapshotZxid || !coversGap(snapshotZxid, gap))) {
                 throw unavailable("transactions after " + Zxid.toHex(gap.after()) + " are missing: " + gap.reason());
             }
         }
     }
 
-    private boolean closes(long snapshotZxid, Gap gap) {
+    private boolean coversGap(long snapshotZxid, Gap gap) {
         return logs.snapshots().reaching(gap.before()).stream().anyMatch(file -> file.zxid() == snapshotZxid);
     }
 

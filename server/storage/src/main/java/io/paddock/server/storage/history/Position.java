@@ -3,9 +3,10 @@ package io.paddock.server.storage.history;
 import io.paddock.common.Zxid;
 
 /**
- * The position of a change in the history.
+ * The position of a znode change in the transaction logs.
  *
- * @param index counts the changes within a multi, or the ephemerals of a closed session
+ * @param index the index of the change within its transaction. A multi has one change per operation, and a closeSession has one per deleted
+ *     ephemeral.
  */
 public record Position(long zxid, int index) implements Comparable<Position> {
 

@@ -22,11 +22,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Looks up the states that the changes of a page replaced: the value before a setData, the ACL before a setAcl, and the mode of a znode that
- * the server cleaned up.
+ * Looks up the previous state for each change on a page of {@link HistorySearch} results. That is the value before a setData, the ACL
+ * before a setAcl, or the mode (such as container or TTL) of a deleted znode.
  *
- * <p>The previous state comes from the last earlier write in the logs. If the logs have no such write since their last gap, it comes from a
- * snapshot. The lookup holds only the paths of the page, so it needs no copy of the subtree. Used once, by the searching thread.
+ * <p>The previous state comes from the last earlier write in the logs. If the logs have no such write, or if transactions are missing
+ * between that write and the change, the state comes from a snapshot. The lookup holds only the paths of the page, so it needs no copy of
+ * the subtree. Used once, by the searching thread.
  */
 final class PreviousStates {
 
@@ -65,12 +66,12 @@ final class PreviousStates {
         /** The last earlier write in the log that is being scanned, or null. */
         LoggedChange write;
 
-        /** The logs have no such write from this zxid on. */
+        /** The logs from this zxid up to the change have been searched, and contain no earlier write. */
         long searchedFrom;
 
         State found;
 
-        /** Valid if {@link #found} has the mode of an ephemeral. */
+        /** The session that owns the znode. Valid only if {@link #found} has the mode of an ephemeral. */
         long owner;
 
         Lookup(ZnodeChange change, Part part) {
@@ -117,7 +118,10 @@ final class PreviousStates {
         this.readBytesEnd = logs.bytesRead() + source.pageReadBytes();
     }
 
-    /** Returns the changes, newest first, with the states that they replaced. Omits routine deletes unless the query includes them. */
+    /**
+     * Returns the changes, newest first, with the states that they replaced. Omits a session's deletion of its own ephemeral, unless
+     * {@link HistoryQuery#routine} is set.
+     */
     List<ZnodeChange> addTo(List<ZnodeChange> changes) throws IOException {
         List<Lookup> all = changes.stream()
                 .map(change -> new Lookup(change, Part.replacedBy(change, query)))
@@ -152,12 +156,12 @@ final class PreviousStates {
             long first = logs.firstZxid(log);
             open.removeIf(lookup -> lookup.write != null || logs.startOfRun(lookup.zxid()) > first);
             if (logs.bytesRead() > readBytesEnd) {
-                leaveToSnapshot(open, first);
+                deferToSnapshot(open, first);
             }
         }
     }
 
-    private void leaveToSnapshot(List<Lookup> open, long searchedFrom) {
+    private void deferToSnapshot(List<Lookup> open, long searchedFrom) {
         long snapshotZxid = logs.snapshots().oldestFrom(searchedFrom - 1);
         for (Lookup lookup : open) {
             if (lookup.zxid() > snapshotZxid) {
@@ -202,8 +206,8 @@ final class PreviousStates {
     }
 
     /**
-     * Resolves the remaining lookups from snapshots. There is no write between the start of the gap-free run of logs and the change, so
-     * every snapshot in that range has the previous state.
+     * Resolves the remaining lookups from snapshots. For each of them, the logs show no write to the znode in a gap-free range of zxids
+     * that ends at the change. So every snapshot in that range has the previous state.
      */
     private void searchSnapshots(List<Lookup> needed) {
         Map<Long, List<Lookup>> byRun = new TreeMap<>();

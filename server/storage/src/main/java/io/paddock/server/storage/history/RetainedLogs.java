@@ -25,15 +25,15 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The transaction logs of a source, which can be scanned in any order. Recovery refuses a history with a gap; this
- * class records the gap and continues.
+ * Reads the transaction logs of a {@link HistorySource}, in any order. A <em>gap</em> is a range of missing transactions. A starting server
+ * refuses logs with a gap, but this class records the gap and continues. It follows these rules:
  *
  * <ol>
  *   <li>A log is used only up to the first transaction of the next log. So a transaction that is in two logs is seen once.
- *   <li>Records after the source's committed zxid are ignored. A leader truncates only uncommitted records, so the visible records never
- *       change.
- *   <li>A purge deletes the oldest logs. A log that has vanished therefore ends the visible history. An open log stays
- *       readable.
+ *   <li>Records after {@link HistorySource#committedZxid} are ignored. A leader truncates only uncommitted records, so the visible records
+ *       never change.
+ *   <li>A purge deletes the oldest logs. So if a log has been deleted, the visible history begins after it. A log that is already open
+ *       stays readable.
  *   <li>The last transactions of an epoch may never have been committed. They are committed if a later epoch follows them without a gap,
  *       because a leader proposes only after a quorum has its history.
  * </ol>
@@ -53,7 +53,10 @@ final class RetainedLogs implements Closeable {
      */
     private record Log(LogFile file, long firstTimeMs, boolean startsWithError) {}
 
-    /** The last transaction of an epoch in these logs, and whether rule 4 or the source proves that it was committed. */
+    /**
+     * The last transaction of an epoch in these logs, and whether it is known to be committed, by rule 4 above or by
+     * {@link HistorySource#committedZxid}.
+     */
     private record EpochEnd(long zxid, boolean committed) {}
 
     private final HistorySource source;
@@ -62,7 +65,7 @@ final class RetainedLogs implements Closeable {
     private final NavigableMap<Long, Gap> gaps = new TreeMap<>();
     private final Map<Long, EpochEnd> epochEnds = new HashMap<>();
 
-    /** The oldest log that has not vanished. */
+    /** The index of the oldest log that has not been deleted. */
     private int oldest;
 
     private int openLog = -1;

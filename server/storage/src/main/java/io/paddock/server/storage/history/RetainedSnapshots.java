@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The snapshots of a source, and the facts that they prove about its logs. Owned by the searching thread. */
+/**
+ * Reads the snapshots of a {@link HistorySource}. The snapshots also reveal whether transactions are missing from the logs, and whether
+ * logged transactions were committed. Owned by the searching thread.
+ */
 final class RetainedSnapshots {
 
     private final HistorySource source;
@@ -43,7 +46,10 @@ final class RetainedSnapshots {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns the snapshots that leave no gap to a log with this first transaction, oldest first. */
+    /**
+     * Returns the snapshots that can be combined with logs that begin at {@code firstZxid}, so that no transaction is missing in between.
+     * The oldest snapshot comes first.
+     */
     List<SnapshotFile> reaching(long firstZxid) {
         List<SnapshotFile> found = new ArrayList<>();
         for (SnapshotFile file : files) {
@@ -83,8 +89,8 @@ final class RetainedSnapshots {
     }
 
     /**
-     * Whether a snapshot proves that a transaction was committed. A snapshot of the log's last transaction proves nothing: a ZooKeeper server writes
-     * one when it tries to lead, with its uncommitted transactions.
+     * Whether a snapshot proves that a transaction was committed. A snapshot at the last logged zxid of an epoch proves nothing. A
+     * ZooKeeper server writes such a snapshot when it tries to become the leader, and includes its uncommitted transactions.
      */
     boolean confirms(long zxid, long lastOfEpoch) {
         return files.stream()

@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds the znode changes in an encoded transaction, and decodes only the position of each path (storage, section 4.2). Owned by the
- * searching thread.
+ * Splits an encoded transaction into its znode changes (storage, section 4.2). It locates the path of each change, but does not decode the
+ * rest. Owned by the searching thread.
  */
 final class TxnSplitter {
 
@@ -29,7 +29,7 @@ final class TxnSplitter {
 
     private byte[] bytes;
 
-    /** Turns an index of {@link #bytes} into an offset in the file. */
+    /** Adding this to an index of {@link #bytes} gives the offset in the file. */
     private long toFileOffset;
 
     TxnSplitter(int log, ChangeVisitor visitor) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One change of one znode.
+ * One change to one znode, as found in the transaction logs.
  *
  * @param session 0 if the server made the change
  * @param confirmed false if the files do not prove that the transaction was committed
