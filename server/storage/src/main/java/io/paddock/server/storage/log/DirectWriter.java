@@ -11,8 +11,9 @@ import java.nio.ByteBuffer;
 /**
  * Appends large batches to the log with direct I/O, which saves the copy into the page cache (decision 0006).
  *
- * <p>It uses direct I/O only for whole blocks beyond the end of the file, which cannot be in the cache. The partial blocks before and after
- * them go through the cache. The three writes are in order, so a reader sees the file grow as usual. The file still needs an fsync.
+ * <p>It uses direct I/O only for whole blocks beyond the end of the file, which cannot be in the cache. The partial blocks at the start and
+ * the end of a batch go through the page cache. These three parts are written in file order, so a reader sees the file grow as usual. The
+ * file still needs an fsync.
  *
  * <p>Owned by its {@link LogWriter}.
  */
@@ -27,10 +28,10 @@ final class DirectWriter implements Closeable {
     /** True once an fsync of the current file was fast. On a slow disk, the extra wait costs more than copying any batch. */
     private boolean diskIsFast;
 
-    /** The system has refused direct I/O for the current file. */
+    /** True if the operating system has refused direct I/O for the current file. */
     private boolean refused;
 
-    /** The second descriptor of the current file; null until it is needed. */
+    /** A second descriptor for the current file, opened for direct I/O; null until it is needed. */
     private DiskFile direct;
 
     DirectWriter(boolean enabled, TxnLogListener listener) {
@@ -46,7 +47,7 @@ final class DirectWriter implements Closeable {
      * Appends all bytes, or none if it returns false.
      *
      * @param end the size of the file
-     * @param bytes aligned in memory as they will be in the file
+     * @param bytes the batch; its memory address must have the same offset within a block as {@code end}
      */
     boolean tryAppend(DiskFile file, long end, ByteBuffer bytes) throws IOException {
         if (!enabled || refused || !diskIsFast || bytes.remaining() < BYTES_MIN || !tryOpen(file)) {
@@ -54,8 +55,8 @@ final class DirectWriter implements Closeable {
         }
         int head = Math.floorMod(-end, DIRECT_BLOCK_BYTES);
         int middle = (bytes.remaining() - head) / DIRECT_BLOCK_BYTES * DIRECT_BLOCK_BYTES;
-        file.write(end, take(bytes, head));
-        ByteBuffer blocks = take(bytes, middle);
+        file.write(end, consume(bytes, head));
+        ByteBuffer blocks = consume(bytes, middle);
         try {
             direct.write(end + head, blocks);
             listener.wroteDirectly(middle);
@@ -90,7 +91,7 @@ final class DirectWriter implements Closeable {
         return !refused;
     }
 
-    private static ByteBuffer take(ByteBuffer from, int count) {
+    private static ByteBuffer consume(ByteBuffer from, int count) {
         ByteBuffer first = from.slice(from.position(), count);
         from.position(from.position() + count);
         return first;

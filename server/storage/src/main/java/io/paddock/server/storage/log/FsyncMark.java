@@ -10,10 +10,12 @@ import java.util.zip.Adler32;
 import java.util.zip.CRC32;
 
 /**
- * The content of the file {@code paddock.forced}, which records how much of a log is known to be durable.
+ * The fsync mark, which records how many bytes of a transaction log are known to be durable. It is stored in the file
+ * {@code paddock.forced}. After a crash, it distinguishes an incomplete last write from corruption of fsynced data.
  *
- * <p>The file has five int64: the zxid in the log's name, the durable bytes, the checksum and the time of the log's first record, and the CRC-32 of
- * these four. The first record identifies the log, because ZooKeeper may have created another log of that name.
+ * <p>The file has five int64 fields: the zxid in the log's name, the number of durable bytes, the checksum of the log's first record, the
+ * time of that record, and the CRC-32 of the first four fields. The first record identifies the log, because ZooKeeper may have created
+ * another log of that name.
  *
  * @param bytes a lower bound for the fsynced length of the log
  * @param perBatch whether the mark was written after each batch, so that any later bytes were written shortly before the server stopped
@@ -33,7 +35,10 @@ public record FsyncMark(long bytes, boolean perBatch) {
 
     private static final int OLD_START_BYTES = 512;
 
-    /** Identifies a log. One matching field is enough, so that corruption of the other is still detected. */
+    /**
+     * Identifies a log by its first record. One matching field is enough. Otherwise a log in which the other field is corrupt would look
+     * like a different log, and the corruption would go undetected.
+     */
     record FirstRecord(long checksum, long timeMs) {
 
         static final FirstRecord ABSENT = new FirstRecord(0, 0);
@@ -75,8 +80,8 @@ public record FsyncMark(long bytes, boolean perBatch) {
     }
 
     /**
-     * True if the mark proves that the log once had more records than the reader found. Call after the reader's last record. The mark proves
-     * nothing if a later log has records, because ZooKeeper continues without updating the mark.
+     * True if the mark proves that the log once had more records than the reader found. Call after the reader's last record. The mark
+     * proves nothing if a later log has records, because ZooKeeper may have written that log, and ZooKeeper does not update the mark.
      */
     static boolean isAheadOf(Disk disk, Path directory, TxnLogReader reader) throws IOException {
         Path newest = reader.newestWithRecords();

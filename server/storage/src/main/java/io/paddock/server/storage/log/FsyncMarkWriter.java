@@ -11,7 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link FsyncMark} of one log up to date. Owned by the thread that writes the log.
+ * Updates the {@link FsyncMark}, the small file that records how many bytes of a transaction log are durable. Owned by the thread that
+ * writes the log.
  *
  * <p>The mark is written after each batch, which is enough to survive a process crash. It is fsynced rarely and in the background, so that
  * no batch waits for it.
@@ -44,11 +45,11 @@ final class FsyncMarkWriter implements Closeable {
     private long latestSyncAtMs = NEVER;
 
     /**
-     * Durably replaces any earlier mark. The log need not exist if {@code forcedBytes} is 0.
+     * Durably replaces any earlier mark. The log need not exist if {@code durableBytes} is 0.
      *
      * @param meanwhile runs during the fsync
      */
-    FsyncMarkWriter(Disk disk, Path log, long forcedBytes, FirstRecord first, Runnable meanwhile) throws IOException {
+    FsyncMarkWriter(Disk disk, Path log, long durableBytes, FirstRecord first, Runnable meanwhile) throws IOException {
         this.disk = disk;
         this.first = first;
         this.zxid = FsyncMark.zxidOf(log);
@@ -56,7 +57,7 @@ final class FsyncMarkWriter implements Closeable {
         file = disk.exists(path) ? disk.edit(path) : disk.create(path);
         try {
             boolean isNew = file.size() < FsyncMark.BYTES;
-            write(forcedBytes);
+            write(durableBytes);
             BackgroundFsync name =
                     isNew ? disk.startFsync(() -> disk.forceDirectory(path.getParent())) : BackgroundFsync.DONE;
             BackgroundFsync content = disk.startFsync(file::force);
@@ -73,9 +74,9 @@ final class FsyncMarkWriter implements Closeable {
      * Durably sets the mark of a log that is not being written. On failure, removes the mark instead, so that a server can start on a full
      * disk.
      */
-    static void set(Disk disk, Path log, long forcedBytes) throws IOException {
+    static void set(Disk disk, Path log, long durableBytes) throws IOException {
         try {
-            new FsyncMarkWriter(disk, log, forcedBytes, FirstRecord.of(disk, log), () -> {}).close();
+            new FsyncMarkWriter(disk, log, durableBytes, FirstRecord.of(disk, log), () -> {}).close();
         } catch (IOException e) {
             FsyncMark.remove(disk, log.getParent());
             LOG.warn(
@@ -86,11 +87,11 @@ final class FsyncMarkWriter implements Closeable {
     }
 
     /** Writes the mark, and starts an fsync if one is due. Returns the time in ms until the next call is due, or {@link Long#MAX_VALUE}. */
-    long update(long forcedBytes, long nowMs) throws IOException {
-        if (forcedBytes != markedBytes) {
+    long update(long durableBytes, long nowMs) throws IOException {
+        if (durableBytes != markedBytes) {
             latestSyncAtMs = Math.min(latestSyncAtMs, nowMs + UNSYNCED_MS_MAX);
             syncAtMs = Math.min(latestSyncAtMs, nowMs + IDLE_MS);
-            write(forcedBytes);
+            write(durableBytes);
         }
         if (nowMs >= syncAtMs && running == null) {
             startSync();
@@ -112,9 +113,9 @@ final class FsyncMarkWriter implements Closeable {
     }
 
     /** Makes the mark durable now. Returns whether that took an fsync. */
-    boolean sync(long forcedBytes) throws IOException {
-        if (forcedBytes != markedBytes) {
-            write(forcedBytes);
+    boolean sync(long durableBytes) throws IOException {
+        if (durableBytes != markedBytes) {
+            write(durableBytes);
         } else if (syncAtMs == NEVER && running == null) {
             return false;
         }
@@ -137,8 +138,8 @@ final class FsyncMarkWriter implements Closeable {
         }
     }
 
-    private void write(long forcedBytes) throws IOException {
-        file.write(0, FsyncMark.encode(zxid, forcedBytes, first));
-        markedBytes = forcedBytes;
+    private void write(long durableBytes) throws IOException {
+        file.write(0, FsyncMark.encode(zxid, durableBytes, first));
+        markedBytes = durableBytes;
     }
 }

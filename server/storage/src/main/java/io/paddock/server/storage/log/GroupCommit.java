@@ -3,9 +3,10 @@ package io.paddock.server.storage.log;
 /**
  * Decides when the log is fsynced: when the batch is full, or when waiting for more transactions is not worthwhile (decision 0029).
  *
- * <p>Clients that wait for each response fall into two groups, and each group waits for the other's fsync before its
- * own. On a slow disk, a batch therefore waits for as many new transactions as the previous batch had, which merges the
- * groups. A single client never waits. If the clients' next writes do not arrive in time, the next batches skip the wait.
+ * <p>Synchronous clients tend to split into two groups: while the writes of one group are being fsynced, the writes of the other group
+ * queue up. Each write then waits for two fsyncs. To merge the groups on a slow disk, the log thread delays an fsync until the clients of
+ * the previous batch have sent their next writes. It does so by waiting for as many new transactions as that batch had. A single client is
+ * never delayed. If the clients' next writes do not arrive in time, the next batches skip the wait.
  *
  * <p>Deterministic: the caller passes the time, in monotonic nanoseconds. Owned by the log thread.
  */
@@ -14,7 +15,7 @@ public final class GroupCommit {
     /** The fsync time from which a disk counts as slow. A faster disk completes its fsync before the clients send their next writes. */
     static final long SLOW_FSYNC_NANOS = 1_000_000;
 
-    /** The transfer time of a disk that writes 250 MB/s. Merging two batches does not save this part of an fsync. */
+    /** The time per byte for a disk that writes 250 MB/s. Merging two batches does not save this part of an fsync. */
     private static final long TRANSFER_NANOS_PER_BYTE = 4;
 
     static final long WAIT_NANOS_MAX = 10_000_000;
@@ -25,10 +26,13 @@ public final class GroupCommit {
     /** Each useless wait doubles the number of batches that skip the wait, up to this limit. */
     static final int BACKOFF_BATCHES_MAX = 64;
 
-    /** A fast disk gains little from larger batches, and the event loops and the replica would idle during each. */
+    /**
+     * The batch limit on a fast disk. Larger batches would gain little, and the event loops and the replica thread would be idle while each
+     * batch is written.
+     */
     private static final long FAST_DISK_BATCH_BYTES = 1 << 20;
 
-    /** Limits the batch on a slow disk, because the replica sees the disk's progress only when an fsync completes. */
+    /** Limits the batch on a slow disk, because the replica thread sees the disk's progress only when an fsync completes. */
     private static final long SLOW_DISK_BATCH_BYTES = 32 << 20;
 
     /** True once an fsync was fast. Until then, a slow fsync is attributed to latency rather than to the size of its batch. */
@@ -42,12 +46,12 @@ public final class GroupCommit {
     private int txns;
     private long bytes;
 
-    /** Transactions of this batch that were submitted after the last fsync. */
-    private int returnedTxns;
+    /** The number of transactions in this batch that were submitted after the last fsync. */
+    private int txnsSinceFsync;
 
     private long waitStartNanos;
 
-    /** 0 if this batch does not wait. */
+    /** The longest time that this batch waits for more transactions; 0 if it does not wait. */
     private long waitNanos;
 
     private boolean waited;
@@ -58,9 +62,9 @@ public final class GroupCommit {
     public void onAppended(int addedTxns, long addedBytes, long submittedNanos) {
         long sinceFsyncNanos = submittedNanos - lastFsyncEndNanos;
         if (sinceFsyncNanos >= 0) {
-            returnedTxns += addedTxns;
+            txnsSinceFsync += addedTxns;
             if (txns == 0 && sinceFsyncNanos < lastFsyncNanos / 2) {
-                waitStartNanos = submittedNanos; // No transaction has waited until now.
+                waitStartNanos = submittedNanos; // The batch was empty, so the wait starts now.
             }
         }
         txns += addedTxns;
@@ -80,7 +84,7 @@ public final class GroupCommit {
 
     /** Returns how much longer to wait for transactions when none is queued; 0 or less means fsync now. */
     public long nanosLeft(long nowNanos) {
-        long left = returnedTxns < lastBatchTxns ? waitStartNanos + waitNanos - nowNanos : 0;
+        long left = txnsSinceFsync < lastBatchTxns ? waitStartNanos + waitNanos - nowNanos : 0;
         waited |= left > 0;
         return left;
     }
@@ -88,7 +92,7 @@ public final class GroupCommit {
     /** Ends the batch and starts the next one. */
     public void onForced(long tookNanos, long nowNanos) {
         if (waited) {
-            boolean paidOff = 2 * returnedTxns >= lastBatchTxns;
+            boolean paidOff = 2 * txnsSinceFsync >= lastBatchTxns;
             backoffBatches = paidOff ? 0 : Math.min(BACKOFF_BATCHES_MAX, Math.max(1, 2 * backoffBatches));
             backoffLeft = backoffBatches;
         } else if (backoffLeft > 0) {
@@ -96,7 +100,7 @@ public final class GroupCommit {
         }
         sawFastFsync |= tookNanos < SLOW_FSYNC_NANOS;
         long overheadNanos = sawFastFsync ? tookNanos - bytes * TRANSFER_NANOS_PER_BYTE : tookNanos;
-        // One stall does not make a disk slow.
+        // Treat the disk as slow only after two slow fsyncs in a row.
         boolean waits = Math.min(lastOverheadNanos, overheadNanos) >= SLOW_FSYNC_NANOS && backoffLeft == 0;
         long usualNanos = Math.min(lastFsyncNanos, tookNanos);
         waitNanos = waits ? Math.min(usualNanos / FSYNC_TO_WAIT_RATIO, WAIT_NANOS_MAX) : 0;
@@ -107,7 +111,7 @@ public final class GroupCommit {
         lastBatchTxns = txns;
         txns = 0;
         bytes = 0;
-        returnedTxns = 0;
+        txnsSinceFsync = 0;
         waited = false;
     }
 }

@@ -7,9 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * Reads one log file for the inspection tools. It accepts any file name, and also returns the records that a server
- * would reject. It reads no other log, so it only reports what is wrong in this file. {@link TxnLogReader} decides what
- * that means for the history.
+ * Reads one log file for the inspection tools. It accepts any file name, and also returns the records that a server would reject. It reads
+ * no other log, so it only reports what is wrong in this file. {@link TxnLogReader} decides whether the logs as a whole are usable.
  *
  * <p>Used by one thread.
  */
@@ -35,7 +34,7 @@ public final class InspectedLog implements Closeable {
      * @param detail what was found at that position
      * @param lastGoodZxid the zxid of the preceding record, or -1 if there is none
      * @param behind the first valid record after that position, or null
-     * @param torn whether this is an incomplete tail as a crash leaves it, which a server truncates
+     * @param torn true if this is an incomplete last write, as left by a crash. A server truncates such a tail.
      */
     public record Finding(long offset, String detail, long lastGoodZxid, NextValidRecord behind, boolean torn) {}
 

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.Adler32;
 
 /**
- * Holds framed records until they are written to a log file. They are aligned in memory as they will be in the file, for the {@link
- * DirectWriter}.
+ * Buffers log records, with their checksums and lengths, until they are written to a log file. Each record has the same block alignment in
+ * memory as it will have in the file, because {@link DirectWriter} needs that for direct I/O.
  *
  * <p>Owned by the log thread.
  */

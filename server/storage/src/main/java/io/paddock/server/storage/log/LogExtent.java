@@ -27,8 +27,8 @@ public final class LogExtent {
     }
 
     /**
-     * Removes the records from that offset on. Lowers the {@link FsyncMark} first, because an interrupted truncation can leave a hole at the
-     * offset.
+     * Removes the records from that offset on. First lowers the durable length in the {@link FsyncMark}. An interrupted truncation can
+     * leave a hole at the offset, which would otherwise look like corruption of fsynced data.
      */
     public static void truncate(Disk disk, Path log, long offset) throws IOException {
         if (FsyncMark.read(disk, log).bytes() > offset) {

@@ -6,8 +6,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A sparse index of the logs that this process has written. The log of a large tree grows until the next snapshot, and a truncation or a catch-up
- * must not read such a file from its beginning (decision 0037). Thread-safe.
+ * A sparse index from zxid to file offset, for the logs that this process has written. With a large tree, snapshots are rare and a log file
+ * can become very long. The index lets a truncation, or a follower's catch-up, find a record without reading the file from its beginning
+ * (decision 0037). Thread-safe.
  */
 public final class LogIndex {
 

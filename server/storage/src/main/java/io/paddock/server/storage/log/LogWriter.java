@@ -37,7 +37,7 @@ final class LogWriter {
     private long writtenBytes;
     private long fileBytes;
 
-    /** A moving average, so that a single large batch does not turn off preallocation. */
+    /** A moving average of the batch size. It is an average so that a single large batch does not turn off preallocation. */
     private long averageBatchBytes;
 
     /** How long the direct writes of the current batch have waited for the disk. */
@@ -91,9 +91,9 @@ final class LogWriter {
     /** Writes and fsyncs all appended records. Returns the nanoseconds spent waiting for the disk. */
     long force() throws IOException {
         writeBuffer();
-        long writeNanos = directNanos;
+        long directWriteNanos = directNanos;
         directNanos = 0;
-        return options.forceSync() ? writeNanos + sync() : 0;
+        return options.forceSync() ? directWriteNanos + sync() : 0;
     }
 
     private long sync() throws IOException {

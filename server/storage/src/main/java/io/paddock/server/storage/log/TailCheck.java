@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Decides whether a crash explains the unreadable bytes in a log file (storage, section 4.6; hazard H42). Used by recovery and by the tools.
- * Create it before reading the file, because a running server may advance the {@link FsyncMark} past bytes that were incomplete when they
- * were read. Immutable.
+ * Decides whether unreadable bytes in a log file are an incomplete write from a crash, or corruption (storage, section 4.6; hazard H42).
+ * The main evidence is the {@link FsyncMark}, which records how much of the log was fsynced. Used at server startup and by the tools.
+ *
+ * <p>Create the check before reading the file, because a running server may advance the {@link FsyncMark} past bytes that were incomplete
+ * when they were read. Immutable.
  */
 public final class TailCheck {
 
@@ -98,7 +100,10 @@ public final class TailCheck {
         return wasNewest && lacksSector(reader, end, next) ? Verdict.UNSYNCED : Verdict.CORRUPT;
     }
 
-    /** True if the defect is confined to one record, and neither a sector of garbage nor a sector that ends in zeros explains it. */
+    /**
+     * True if a single record is wrong, and a lost disk sector cannot be the cause. A crash could have left either a whole sector of
+     * garbage in the record, or a sector that ends in zeros.
+     */
     private static boolean isSmallerThanSector(LogFileReader reader, LogFileEnd end, LogFileReader.Found next)
             throws IOException {
         if (next == null || end.kind() != Kind.CHECKSUM || next.offset() != reader.claimedEnd(end.offset())) {
@@ -121,8 +126,8 @@ public final class TailCheck {
         if (end.kind() != Kind.TORN && end.kind() != Kind.CHECKSUM) {
             return false;
         }
-        // A value can contain zeros. If later valid records may be durable, the zeros count only if they explain a
-        // wrong length or end mark.
+        // Znode data can contain zeros too. So if valid records follow and may have been fsynced, a sector of zeros
+        // counts as unwritten only if it explains a wrong length or end mark.
         boolean anySector = next == null || mark.perBatch();
         long claimedEnd = reader.claimedEnd(end.offset());
         long limit = Math.min(claimedEnd, next == null ? Long.MAX_VALUE : next.offset());

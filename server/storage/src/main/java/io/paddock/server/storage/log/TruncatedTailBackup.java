@@ -9,13 +9,16 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Saves the bytes that recovery truncates from a log, in {@code paddock.cut-NUMBER-LOG-at-OFFSET}. No server reads these files. */
+/**
+ * Saves the bytes that a starting server truncates from the end of a log, in a file named {@code paddock.cut-NUMBER-LOG-at-OFFSET}. No
+ * server reads these files.
+ */
 final class TruncatedTailBackup {
 
     static final String PREFIX = "paddock.cut-";
     static final int FILES_MAX = 3;
 
-    /** Twice the size at which {@link GroupCommit} ends a batch. */
+    /** Twice the size at which {@link GroupCommit} considers a batch full. */
     private static final long BYTES_MAX = 64 << 20;
 
     private static final int FREE_SPACE_DIVISOR = 16;

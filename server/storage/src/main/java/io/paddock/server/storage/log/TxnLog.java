@@ -12,18 +12,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Appends to the transaction log. When {@link #force} returns, every appended record is durable. The server must not
- * acknowledge a transaction after {@link #forcedZxid}.
+ * Appends to the transaction log. When {@link #force} returns, every appended record is durable. The server must not acknowledge a
+ * transaction after {@link #forcedZxid}.
  *
  * <p>Recovery finds every fsynced record for these reasons ({@link TxnLogReader} documents the reader's part):
  *
  * <ol>
- *   <li>A file's header and its directory entry are fsynced with its first batch, before that batch is reported.
+ *   <li>A file's header and its directory entry are fsynced with its first batch, before that batch is reported as durable.
  *   <li>Records are only appended, in zxid order. Only zeros follow the last record.
- *   <li>A file is fsynced before the next one is created. A file with records is never appended to after that, or after
- *       a restart.
+ *   <li>A file is fsynced before the next one is created. A file with records is never appended to after that, or after a restart.
  *   <li>After a failed write or fsync, every further append or fsync fails. A second fsync could report success for lost data.
- *   <li>The {@link FsyncMark} names a file before the file is created, and never covers bytes that are not fsynced.
+ *   <li>The {@link FsyncMark} (the "mark") records the durable length of the current file. It is written before that file is created, and
+ *       never includes bytes that are not fsynced.
  * </ol>
  *
  * <p>So the first batch of a file waits for two fsyncs in a row: the mark, and then the batch. All other fsyncs run in parallel with these
@@ -50,14 +50,14 @@ public final class TxnLog implements Closeable {
     private BackgroundFsync directoryFsync;
 
     /** How much of the current file is durable; 0 before its first batch. */
-    private long forcedBytes;
+    private long durableBytes;
 
-    /** The next record with a higher zxid starts a new file. */
+    /** True if the next record with a higher zxid must start a new file. */
     private boolean rollPending;
 
     private long lastZxid;
     private long forcedZxid;
-    private long unforcedRecords;
+    private long unsyncedRecords;
     private long recordsSinceRoll;
 
     /** Added to the size of the current file, this gives {@link #bytesSinceRoll}. */
@@ -101,10 +101,10 @@ public final class TxnLog implements Closeable {
         }
         try {
             if (!writer.isOpen() || (rollPending && zxid > lastZxid)) {
-                force(); // A record that repeats the last zxid can follow the roll.
+                force(); // A record with a repeated zxid may have been appended since the roll.
                 startFile(zxid, FsyncMark.FirstRecord.of(payload, length));
             }
-            if (unforcedRecords == 0 && zxid > lastZxid) {
+            if (unsyncedRecords == 0 && zxid > lastZxid) {
                 listener.batchBegins(path, writer.writtenBytes(), zxid);
             }
             writer.append(payload, length);
@@ -113,13 +113,13 @@ public final class TxnLog implements Closeable {
         }
         lastZxid = zxid;
         recordsSinceRoll++;
-        unforcedRecords++;
+        unsyncedRecords++;
     }
 
     /** Returns when every appended record is durable. */
     public void force() {
         throwIfFailed();
-        if (unforcedRecords == 0) {
+        if (unsyncedRecords == 0) {
             return;
         }
         long tookNanos;
@@ -133,9 +133,9 @@ public final class TxnLog implements Closeable {
             throw fail("fsync", e);
         }
         forcedZxid = lastZxid;
-        forcedBytes = writer.writtenBytes();
-        listener.forced(unforcedRecords, tookNanos);
-        unforcedRecords = 0;
+        durableBytes = writer.writtenBytes();
+        listener.forced(unsyncedRecords, tookNanos);
+        unsyncedRecords = 0;
         long tookMs = tookNanos / 1_000_000;
         if (tookMs > options.slowForceMs()) {
             listener.slowForce(tookMs, writer.fileBytes());
@@ -146,18 +146,21 @@ public final class TxnLog implements Closeable {
     }
 
     /**
-     * Records how much of the log is durable. Call it after each batch, once the batch is reported, so that no response waits for it.
-     * Returns the milliseconds until an idle log needs another call, or {@link Long#MAX_VALUE}.
+     * Records how much of the log is durable. Call it after each batch, once the batch has been reported as durable, so that no response
+     * waits for this write. Returns the milliseconds until an idle log needs another call, or {@link Long#MAX_VALUE}.
      */
     public long updateMark(long nowMs) {
         try {
-            return mark == null ? Long.MAX_VALUE : mark.update(forcedBytes, nowMs);
+            return mark == null ? Long.MAX_VALUE : mark.update(durableBytes, nowMs);
         } catch (IOException e) {
             throw fail("writing " + FsyncMark.NAME, e);
         }
     }
 
-    /** Removes the mark that recovery has kept as evidence of lost transactions, unless a new log file has already replaced that mark. */
+    /**
+     * Removes the mark from before this server's start, unless a new log file has already replaced it. Recovery keeps that mark if it
+     * proves that transactions were lost.
+     */
     public void removeRecoveredMark() throws IOException {
         if (path == null) {
             FsyncMark.remove(disk, directory);
@@ -166,7 +169,7 @@ public final class TxnLog implements Closeable {
 
     private void syncMark() {
         try {
-            if (mark != null && mark.sync(forcedBytes)) {
+            if (mark != null && mark.sync(durableBytes)) {
                 listener.moved();
             }
         } catch (IOException e) {
@@ -174,7 +177,7 @@ public final class TxnLog implements Closeable {
         }
     }
 
-    /** Fsyncs and ends the current file before a snapshot. The next record starts a new file. */
+    /** Rolls the log before a snapshot: fsyncs the current file, and makes the next record start a new file. */
     public void roll() {
         force();
         rollPending = true;
@@ -233,7 +236,7 @@ public final class TxnLog implements Closeable {
         closeFile();
         path = log.path();
         deleteIfEmpty(log);
-        forcedBytes = 0;
+        durableBytes = 0;
         if (options.forceSync()) {
             listener.extending(FsyncMark.BYTES);
             mark = new FsyncMarkWriter(disk, path, 0, first, () -> listener.creating(zxid));
