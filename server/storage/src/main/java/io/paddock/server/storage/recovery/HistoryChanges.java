@@ -1,9 +1,11 @@
 package io.paddock.server.storage.recovery;
 
 /**
- * Counts the truncations and replacements of the history on disk, so that the server never writes a snapshot of a tree from before such a
- * change. A change begins when the replica requests it, and ends when the replica has the matching tree. In between, the tree may contain
- * transactions that the files have already lost, so no captured tree may be written (hazard H6).
+ * Counts how often the data on disk has been truncated, or replaced by a snapshot. The count keeps the server from writing a snapshot of a
+ * tree that was captured before such a change.
+ *
+ * <p>A change begins when the replica thread requests it, and is complete when that thread has the tree that matches the new files. In
+ * between, the tree may contain transactions that are no longer in the files, so no snapshot may be written (hazard H6).
  *
  * <p>Written by the replica thread, and read by any thread.
  */
@@ -30,7 +32,7 @@ public final class HistoryChanges {
         return current() == CHANGING;
     }
 
-    /** Returns the number of the current history, or {@link #CHANGING} during a change. Call before capturing the tree. */
+    /** Returns the number of completed changes, or {@link #CHANGING} during a change. Call before capturing the tree for a snapshot. */
     public long current() {
         long changes = ended;
         return begun == changes ? changes : CHANGING;

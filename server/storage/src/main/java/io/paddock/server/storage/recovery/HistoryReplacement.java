@@ -18,17 +18,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Replaces all of a server's data with an earlier state, so that the old history cannot be continued.
+ * Replaces all of a server's data with an earlier state, such as a backup, so that no server can continue the old history. It works as
+ * follows:
  *
  * <ol>
- *   <li>The state becomes a snapshot at the start of an epoch that no server has reached. So a restored server wins
- *       every election against a server with the old history, which then gets the state from the leader. No client has
- *       seen a later zxid, so no client is refused.
- *   <li>The servers of an ensemble are restored one by one, without coordination. They choose the same epoch because it
- *       is a round number, and because a repeated restore keeps its epoch. A server with a higher epoch than the others
- *       could not join them, and would erase their writes if it won an election.
- *   <li>Once the snapshot has its final name, a server starts from that snapshot. The other files are moved aside
- *       afterwards. So a crash leaves either the old state or the new state.
+ *   <li>The state becomes a snapshot at the start of an epoch that no server has reached. So a restored server wins every election against
+ *       a server with the old history, and that server then syncs from the leader. No client has seen a later zxid, so no client is
+ *       refused.
+ *   <li>The servers of an ensemble are restored one by one, without coordination. They still choose the same epoch, because each rounds up
+ *       to a multiple of {@link #EPOCHS}, and because repeating a restore does not raise the epoch again. A server with a higher epoch than
+ *       the others could not join them, and would erase their writes if it won an election.
+ *   <li>Once the snapshot has its final name, a server starts from that snapshot. The other files are moved aside afterwards. So a crash
+ *       leaves either the old state or the new state.
  * </ol>
  *
  * <p>Used once, by one thread that holds the {@link DirectoryLock}.
@@ -56,14 +57,15 @@ public final class HistoryReplacement {
      * The epochs in which a restored tree may start on this server.
      *
      * @param usual the epoch that all servers choose if their histories are similar
-     * @param replacesUnusedRestore whether the directory holds a different restored tree with which no server has started
+     * @param replacesUnusedRestore true if the directory holds a different tree from an earlier restore, and no server has started with
+     *     that tree
      */
     public record Epochs(long lowest, long usual, boolean replacesUnusedRestore) {}
 
     /**
      * Returns the possible epochs for restoring this tree. Only reads the directories.
      *
-     * @param epochInBackups the newest epoch in the backups, which the directory of a new machine does not show
+     * @param epochInBackups the newest epoch in the backups. It is needed because the empty directory of a new machine shows no epoch.
      */
     public Epochs epochsFor(Tree tree, long epochInBackups, long knownUntilMs) throws IOException {
         long used = Math.max(Math.max(Zxid.epoch(tree.lastZxid()), epochInBackups), newestEpochOf("log"));
@@ -81,8 +83,9 @@ public final class HistoryReplacement {
     }
 
     /**
-     * Closes all sessions, and returns the number of deleted ephemeral znodes. A client that resumed its session could believe that it holds
-     * a lock that it acquired after the restored state, or that has passed to another client.
+     * Closes all sessions, and returns the number of deleted ephemeral znodes. If a client could resume its session, it might wrongly
+     * believe that it holds a lock. The restored state may be from before the client acquired the lock, or may show another client as the
+     * holder.
      */
     public static int endSessions(Tree tree) {
         return tree.endSessions(id -> true);
@@ -106,8 +109,8 @@ public final class HistoryReplacement {
      * Replaces all data with this tree, and sets the tree's last zxid to the start of the epoch.
      *
      * @param epoch at least the lowest epoch from {@link #epochsFor}
-     * @param knownUntilMs the time of the newest known transaction, which must be the same on all servers. The older it is, the more epochs
-     *     the first leader skips.
+     * @param knownUntilMs the time of the newest known transaction, which must be the same on all servers. The older that time is, the more
+     *     epochs the first leader skips, because the old servers may have used further epochs since.
      * @return the folders that hold the previous files
      */
     public List<Path> replaceBy(Tree tree, long epoch, long knownUntilMs) throws IOException {
@@ -140,7 +143,8 @@ public final class HistoryReplacement {
     }
 
     /**
-     * True if the file is part of the history. That includes operators' copies in the same directory, because ZooKeeper reads some of them.
+     * True if the file belongs to the server's data: a log, a snapshot, an epoch file or a related marker. That includes copies that
+     * operators have made in the same directory, because ZooKeeper reads some of those copies.
      */
     public static boolean belongsToHistory(String name) {
         FileName parsed = FileName.of(name);

@@ -9,8 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores the {@link JoinedRecovery} in the snapshot directory until the server has the recovered data. ZooKeeper and earlier releases ignore
- * the file.
+ * Records that this server waits for the data of a recovery, that is, of an ensemble that {@code paddock recover} has rebuilt after a
+ * quorum loss. The file stores a {@link JoinedRecovery} in the snapshot directory, and is deleted once the server has the recovered data.
+ * ZooKeeper and earlier releases ignore the file.
  */
 public final class JoinFile {
 
@@ -32,8 +33,8 @@ public final class JoinFile {
     }
 
     /**
-     * Returns the recorded join. The join no longer applies if the server has had a leader since, which can happen under ZooKeeper or an
-     * earlier release.
+     * Returns the recovery that this server waits for, or {@link JoinedRecovery#NONE}. The file is ignored if the server has synced with a
+     * leader since it was written. That can happen while the server runs ZooKeeper or an earlier release.
      */
     public JoinedRecovery read(long currentEpoch) throws IOException {
         if (!exists()) {

@@ -19,7 +19,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies the transaction log to the tree of a snapshot and keeps the newest transactions. Owned by its {@link Recovery}. */
+/**
+ * Applies the transaction log to a tree that was loaded from a snapshot. Keeps the newest transactions in memory, so that they can be sent
+ * to learners. Owned by its {@link Recovery}.
+ */
 final class LogReplay {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
@@ -39,7 +42,10 @@ final class LogReplay {
         this.results = new WriteResults(options.writeResultBytes(), 0);
     }
 
-    /** Replays the reader's transactions, and reports to {@code onNewestFile} how far the newest file is valid. */
+    /**
+     * Replays the reader's transactions, and reports to {@code onNewestFile} the offset up to which the newest log file has been read
+     * successfully.
+     */
     void run(Tree tree, TxnLogReader reader, BackgroundFileWork onNewestFile) throws IOException {
         Path newest = reader.newestFile();
         results.restart(tree.lastZxid());
@@ -66,7 +72,7 @@ final class LogReplay {
         return foundDone;
     }
 
-    /** Returns the results of the replayed writes. */
+    /** Returns the results of the replayed writes, for clients that ask for the outcome of a write after reconnecting. */
     WriteResults results() {
         return results;
     }

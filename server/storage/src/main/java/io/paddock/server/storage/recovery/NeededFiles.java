@@ -18,12 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the files that the next start needs: the newest snapshot, and the logs with later transactions (storage, section 8). It requests a
- * snapshot from the {@link SnapshotSchedule} when a purge script is about to delete one of those files, or when one has vanished.
+ * Tracks the files that the server needs for its next start: the newest snapshot, and the logs with later transactions (storage, section
+ * 8). It requests a snapshot from the {@link SnapshotSchedule} when an external purge script might soon delete one of those files, or when
+ * such a file has vanished (another program has deleted it).
  *
- * <p>The server's own changes are reported as events, because a directory listing cannot distinguish a deleted log from the end of an epoch.
+ * <p>The server reports its own file changes through the {@code on...} methods. Listing the directory would not be enough, because the jump
+ * in zxids after a deleted log looks the same as the jump at a new epoch.
  *
- * <p>The log thread owns the logs, and the snapshot thread reports its snapshots. All other state is guarded by {@code this}.
+ * <p>The log thread reports changes to the logs, and the snapshot thread reports new snapshots. The shared state is guarded by
+ * {@code this}.
  */
 public final class NeededFiles {
 
@@ -34,7 +37,7 @@ public final class NeededFiles {
     /** The {@code lastZxid} of the log that is being written. */
     private static final long OPEN = Long.MAX_VALUE;
 
-    /** @param lastZxid at least the file's last transaction, and less than the next file's first */
+    /** @param lastZxid an upper bound for the zxids in this file, which is below the first zxid of the next file */
     private record Log(LogFile file, long lastZxid) {}
 
     private final Disk disk;
@@ -52,7 +55,7 @@ public final class NeededFiles {
      */
     private final Set<Path> missing = new LinkedHashSet<>();
 
-    /** How far the open log had been written when it vanished. */
+    /** The last zxid that had been logged when the open log vanished. */
     private long vanishedAtZxid;
 
     private long nextCheckMs = Long.MIN_VALUE;
@@ -94,7 +97,7 @@ public final class NeededFiles {
         return needed;
     }
 
-    /** Call once, before the log is written. The start may have written a snapshot of the recovered state. */
+    /** Call once, before the log is written. The server's startup may have written a snapshot of the recovered state. */
     public synchronized void onRecovered(RecoveredState state) throws IOException {
         RecoveryStatistics statistics = state.statistics();
         List<SnapshotFile> candidates = snapshotsUpTo(state.lastZxid());
@@ -208,7 +211,8 @@ public final class NeededFiles {
     }
 
     /**
-     * Whether a {@link #check} may be worthwhile. Any thread may call this, but a concurrent change by the log thread can look like a loss.
+     * True if a needed file seems to be missing, so that a {@link #check} is worthwhile. Any thread may call this, but a concurrent change
+     * by the log thread can cause a false positive.
      */
     public synchronized boolean mayBeIncomplete() {
         return !missing.isEmpty() || !vanished().isEmpty();
@@ -264,7 +268,10 @@ public final class NeededFiles {
         schedule.onNeededFiles(logs.size(), wantedZxid(), !missing.isEmpty());
     }
 
-    /** Returns the zxid that a snapshot must reach to be of use, or {@link SnapshotSchedule#NO_SNAPSHOT}. */
+    /**
+     * Returns the zxid that a new snapshot must include, so that the missing or endangered files are no longer needed. Returns
+     * {@link SnapshotSchedule#NO_SNAPSHOT} if no snapshot is required.
+     */
     private long wantedZxid() {
         long zxid = snapshot != null && missing.contains(snapshot.path()) ? snapshot.zxid() : -1;
         for (Log log : logs) {
@@ -276,8 +283,8 @@ public final class NeededFiles {
         if (zxid >= 0) {
             return zxid;
         }
-        // Use the end of the second log. With a later log, the target could move faster than the tree catches up while
-        // logs fill quickly.
+        // Use the last zxid of the second log. If a later log were used and the logs filled quickly, the required zxid
+        // could keep advancing before the tree has applied it.
         return logs.size() >= SnapshotSchedule.LOGS_KEPT ? logs.get(1).lastZxid : SnapshotSchedule.NO_SNAPSHOT;
     }
 }

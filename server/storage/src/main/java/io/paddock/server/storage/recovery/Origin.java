@@ -12,15 +12,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Records whether Paddock wrote all the data in a directory. ZooKeeper keeps every file by default, and backups rely on
- * that. So Paddock does not purge by default in a directory to which ZooKeeper has written.
+ * Records whether Paddock wrote all the data in a directory. ZooKeeper keeps every file by default, and backups rely on that. So Paddock
+ * does not purge by default in a directory to which ZooKeeper has written.
  *
- * <p>The record is in the lock file, which moves with the directory and which ZooKeeper never touches. It names the log
- * that Paddock started last, and is written before that log is created. That log is the newest, even after an older
- * state was restored. So a newer log proves that another product has used the directory since.
+ * <p>The record is in the lock file, which moves with the directory and which ZooKeeper never touches. It names the log file that Paddock
+ * created last, and is written before that file is created. Paddock leaves no log with a higher zxid, even when it restores an older state.
+ * So such a log proves that ZooKeeper has used the directory since.
  *
- * @param ours false once another product has written to the directory, for as long as the directory holds data
- * @param lastLog the zxid in the name of the log that Paddock started last; 0 if there is none
+ * @param ours true if Paddock wrote all the data. Once ZooKeeper has written to the directory, it is false until the directory is emptied.
+ * @param lastLog the zxid in the name of the log file that Paddock created last; 0 if there is none
  */
 record Origin(boolean ours, long lastLog) {
 
@@ -28,10 +28,10 @@ record Origin(boolean ours, long lastLog) {
     private static final Pattern PADDOCK_LINE = Pattern.compile("newest log of this server: log\\.([0-9a-f]{16})");
     private static final String SHARED_LINE = "holds data of another server";
 
-    /** Paddock releases that did not write this record never left more zeros than this after a log's records. */
+    /** Early Paddock releases did not record the origin. They left at most this many preallocated zero bytes at the end of a log. */
     private static final int ZEROS_MAX = 1_280 << 10;
 
-    /** Returns the line for the lock file. Its length is fixed, except that the line for a shared directory is shorter. */
+    /** Returns the line for the lock file. Its length is fixed, except that the line for a directory with ZooKeeper's data is shorter. */
     String text() {
         return ours ? String.format("newest log of this server: log.%016x", lastLog) : SHARED_LINE;
     }

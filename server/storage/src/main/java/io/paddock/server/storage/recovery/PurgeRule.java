@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * The default retention of autopurge. In addition to {@code autopurge.snapRetainCount} snapshots, it keeps one day of history, as far as
- * that fits into a budget.
+ * that fits within the size limits.
  *
  * @param budgetBytes the limit for the total size of snapshots and logs
  */
@@ -35,12 +35,12 @@ public record PurgeRule(long budgetBytes, long snapshotBytesMax, long logBytesMa
         return logBytesMax / 8;
     }
 
-    /** A purge begins above 7/8 of a limit, because another log file is written before the next purge. */
+    /** True if a purge should run. The threshold is 7/8 of a limit, because another log file is written before the next purge. */
     boolean triggers(long snapshotBytes, long logBytes) {
         return fullness(snapshotBytes, logBytes) > 0.875;
     }
 
-    /** A purge reduces the files to 3/4 of the limits, so that not every small snapshot triggers another purge. */
+    /** True if a purge has removed enough. The target is 3/4 of each limit, so that not every small snapshot triggers another purge. */
     boolean meetsTarget(long snapshotBytes, long logBytes) {
         return fullness(snapshotBytes, logBytes) <= 0.75;
     }

@@ -6,12 +6,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Finds the files that {@link Quarantine} has moved aside, in this start or an earlier one. */
+/** Lists the folders into which {@link Quarantine} has moved untrusted data files, during this run of the server or an earlier run. */
 public final class QuarantineFolders {
 
     private QuarantineFolders() {}
 
-    /** Returns names such as {@code version-2/quarantine-1}. Unauthenticated clients can read them, so they have no full path. */
+    /**
+     * Returns names such as {@code version-2/quarantine-1}. The full path is omitted, because unauthenticated clients can see these names.
+     */
     public static List<String> list(Disk disk, DataDirs directories) throws IOException {
         TreeSet<String> folders = new TreeSet<>();
         for (Path directory : List.of(directories.snapshots(), directories.logs())) {

@@ -21,12 +21,15 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The decisions and the file steps of {@code paddock recover}, which makes a stopped server's data the start of a new history (decision 0043).
+ * Implements {@code paddock recover}, which an operator runs on a stopped, surviving server after the ensemble has lost its quorum
+ * (decision 0043). The command writes that server's data as a snapshot in a new epoch, and sets a new member list. One run of the command
+ * is called a <em>recovery</em>.
  *
- * <p>The snapshot is written before the member list, so a crash never leaves the old sessions under the new voters. A repeated recovery uses
- * a new epoch, because other servers may have fetched the first snapshot.
+ * <p>The snapshot is written before the member list, so that a crash never leaves the new member list together with the old data and its
+ * sessions. A repeated recovery uses a new epoch, because other servers may have fetched the first snapshot.
  *
- * <p>A recovery is called unused until it has served clients.
+ * <p>A recovery is <em>unused</em> until the recovered ensemble has served clients. It <em>ends</em> when the original voters have
+ * rejoined, or with {@link RecoveryEnd}.
  *
  * <p>Used once, by one thread that holds the {@link DirectoryLock}.
  */
@@ -43,18 +46,27 @@ public final class QuorumRecovery {
     private final RecoveryId previous;
     private final long random;
 
-    /** The cutoff of the unused recovery that this recovery repeats, or null. A repetition discards no additional writes. */
+    /**
+     * The data loss that the operator accepted in the first attempt, if this recovery repeats an unused recovery; otherwise null. Repeating
+     * a recovery discards no additional writes.
+     */
     private final RecoveryCutoff earlierCutoff;
 
-    /** The recorded voters of the previous recovery, or null if the record is unreadable. */
+    /** The member lists that the {@link VotersFile} of the previous recovery records, or null if that file is unreadable. */
     private final RecordedVoters recorded;
 
-    /** Whether this server has joined another recovery, and may already have that recovery's member list. */
+    /**
+     * True if this server waits for the data of another server's recovery (see {@link JoinFile}). It may then already have the member list
+     * of that recovery.
+     */
     private final boolean hasJoined;
 
     private long highestEpoch;
 
-    /** Loads the data as a start would. For a preview, pass a disk that discards changes. The hash seed must be random. */
+    /**
+     * Loads the data in the same way as a starting server. For a preview, pass a disk that discards changes. The hash seed in the options
+     * must be random, because it also makes the recovery's ID unique.
+     */
     public QuorumRecovery(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
         Quarantine quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
         if (quarantine.reason() != null) {
@@ -127,8 +139,8 @@ public final class QuorumRecovery {
     }
 
     /**
-     * Returns the zxid of the last write. An unused recovery has raised the zxid without a write. If its record is missing, returns 0, which
-     * discards the fewest writes.
+     * Returns the zxid of the last write. An unused recovery has raised the zxid without any write, so after such a recovery the result
+     * comes from {@link #earlierCutoff}. If that cutoff is unknown, returns 0, which discards the fewest writes.
      */
     private long lastWrite() {
         if (earlierCutoff != null) {
@@ -179,8 +191,11 @@ public final class QuorumRecovery {
     }
 
     /**
-     * Returns the member list from before the first recovery that has not ended, or null if it is unknown. Returns null in any doubtful
-     * case, because a list that is too short would end the recovery while the original ensemble can still return.
+     * Returns the original member list, from before the recovery, or null if it is unknown. If earlier recoveries have not ended yet, this
+     * is the list from before the first of them.
+     *
+     * <p>The recovery ends once all voters in this list have rejoined. So this method returns null in any doubtful case: with too short a
+     * list, the recovery would end while the other original servers can still return.
      *
      * @param configured this server's member list before the command
      */
@@ -192,24 +207,25 @@ public final class QuorumRecovery {
         } else if (!members.sameVoters(configured)) {
             return configured;
         }
-        // The operator may have set the new list first, as in a container. The tree may show an earlier list.
-        Ensemble shown = shownMembers();
-        if (shown != null && !configured.voters().containsAll(shown.voters())) {
-            return shown;
+        // The operator may have set the new list first, as in a container. The znode /zookeeper/config may still have
+        // the earlier list.
+        Ensemble stored = storedMembers();
+        if (stored != null && !configured.voters().containsAll(stored.voters())) {
+            return stored;
         }
         boolean looksRecovered = configured.voters().size() == 1
                 || configured.voters().size() < configured.peers().size();
-        boolean isConfirmed = shown != null && shown.sameVoters(configured) && !previous.exists();
+        boolean isConfirmed = stored != null && stored.sameVoters(configured) && !previous.exists();
         return looksRecovered && !isConfirmed ? null : configured;
     }
 
     /** Returns the list in {@code /zookeeper/config}, or null. A server's first snapshot has none. */
-    private Ensemble shownMembers() {
+    private Ensemble storedMembers() {
         int node = state.tree().find(io.paddock.common.Path.of("/zookeeper/config"));
         byte[] text = node == Tree.NONE ? null : state.tree().data(node);
         try {
-            Ensemble shown = EnsembleText.read(text == null ? "" : new String(text, StandardCharsets.UTF_8));
-            return shown.voters().isEmpty() ? null : shown;
+            Ensemble stored = EnsembleText.read(text == null ? "" : new String(text, StandardCharsets.UTF_8));
+            return stored.voters().isEmpty() ? null : stored;
         } catch (MalformedRecord unreadable) {
             return null;
         }
@@ -228,7 +244,8 @@ public final class QuorumRecovery {
         tree.lastZxid(Zxid.of(epoch, 0));
         RecoveryId recovery = previous.next(end.epoch(), epoch, random);
         RecoveryMark.markRecovered(tree, recovery);
-        // Write the cutoff first, so that a server never starts from the snapshot without it after a crash.
+        // Write the voters file first. It contains the cutoff, and after a crash a server must never start from the new
+        // snapshot without that cutoff.
         new VotersFile(disk, directories.snapshots(), recovery.fingerprint())
                 .write(new RecordedVoters(recovery.fingerprint(), List.of(members), usual, cutoff));
         String record = VotersFile.PREFIX + recovery.fingerprint();

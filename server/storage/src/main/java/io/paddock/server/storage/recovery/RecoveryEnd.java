@@ -8,8 +8,9 @@ import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
 
 /**
- * The decision and the file step of {@code paddock recover --end} (decision 0043). The other servers learn from this server that the
- * recovery has ended.
+ * Implements {@code paddock recover --end} (decision 0043). After a {@link QuorumRecovery}, the servers restrict changes of the voters, so
+ * that no second quorum can form. Ending the recovery lifts that restriction. The other servers learn from this server that the recovery
+ * has ended.
  *
  * <p>Used once, by one thread that holds the {@link DirectoryLock}.
  */
@@ -20,8 +21,8 @@ public final class RecoveryEnd {
     private final RecordedVoters recorded;
 
     /**
-     * Loads the data as a start would, and throws unless it comes from a recovery that has served clients. Pass a disk that discards
-     * changes.
+     * Loads the data in the same way as a starting server. Throws unless the data comes from a recovery and has been served to clients
+     * since. Pass a disk that discards changes.
      */
     public RecoveryEnd(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
         Quarantine quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
@@ -59,8 +60,8 @@ public final class RecoveryEnd {
     }
 
     /**
-     * Returns a recorded member list whose voters differ from the configured voters, or null. The latest writes may have been committed
-     * under that list, so a leader with the configured list could lose them.
+     * Returns a member list from the {@link VotersFile} whose voters differ from the configured voters, or null. The latest writes may have
+     * been committed under that list, so a leader with the configured list could lose them.
      */
     public Ensemble otherVoters(Ensemble configured) {
         return recorded.lists().stream()

@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The decision and the file steps of {@code paddock recover --join} (decision 0043).
+ * Implements {@code paddock recover --join} (decision 0043). A <em>recovery</em> rebuilds an ensemble from one surviving server after a
+ * quorum loss (see {@link QuorumRecovery}). This command prepares another stopped server to join that ensemble and to receive its data. The
+ * <em>source</em> is the running server that the operator has chosen to join.
  *
  * <p>Used once, by one thread that holds the {@link DirectoryLock}.
  */
@@ -26,9 +28,12 @@ public final class RecoveryJoin {
          * The files are kept. The server no longer votes with older data, and moves that data aside when it has received the recovered data.
          */
         KEEPS_DATA,
-        /** The join moves aside a recovery that has not served clients on this server, in favor of an ensemble that is serving. */
+        /**
+         * This server has data from its own recovery, but has never served that data to clients. The join moves the data aside, in favor of
+         * an ensemble that is serving.
+         */
         ABANDONS_RECOVERY,
-        /** The join moves aside data whose loss no recovery has announced. The operator must confirm this. */
+        /** The join moves aside writes whose loss the operator has not accepted in any recovery. The operator must confirm this. */
         DISCARDS_WRITES
     }
 
@@ -41,7 +46,7 @@ public final class RecoveryJoin {
     private final RecoveryId own;
     private final EpochFiles.Epochs epochs;
 
-    /** Loads the data as a start would. Pass a disk that discards changes. */
+    /** Loads the data in the same way as a starting server. Pass a disk that discards changes. */
     public RecoveryJoin(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
         String quarantined = quarantine(disk, directories).reason();
         this.directories = directories;
@@ -77,8 +82,9 @@ public final class RecoveryJoin {
     }
 
     /**
-     * True if this server may join the source. A serving ensemble without a recovery qualifies if this server has or awaits a recovery,
-     * which was then abandoned or replaced by a restore.
+     * True if this server may join the source. Normally the source must have recovered data. A source without recovered data also qualifies
+     * if it has a leader, and this server has or awaits the data of a recovery. That recovery must then have been abandoned, or replaced by
+     * a restore.
      */
     public boolean mayJoin(HistoryReport source, boolean hasLeader) {
         return source.recovery().exists() || (hasLeader && (own.exists() || isRepeated || isWaiting));
@@ -108,8 +114,8 @@ public final class RecoveryJoin {
     }
 
     /**
-     * Performs the join, and returns the folders with the data that was moved aside. After a crash at any point, the server cannot vote with
-     * its data under the member list of another history.
+     * Performs the join, and returns the folders with the data that was moved aside. After a crash at any point, the server cannot vote
+     * with its old data under the source's member list.
      *
      * @param sid this server's ID
      */
@@ -141,8 +147,9 @@ public final class RecoveryJoin {
     }
 
     /**
-     * True if this server must vote although it has no data. Once the surviving server no longer offers its data, a voter that is part of
-     * every quorum can get the data only by electing another voter (hazard H19).
+     * True if this server must vote although it has no data. The surviving server offers its snapshot without an election only until the
+     * recovered ensemble has had a leader. After that, only a leader sends data. If every quorum includes this server, no leader can be
+     * elected without its vote (hazard H19).
      */
     private static boolean needsEmptyVote(long sid, HistoryReport source, Ensemble members) {
         return source.hasServedRecovery() && !members.decidesWithout(sid) && !members.isQuorum(voter -> voter == sid);
@@ -157,7 +164,8 @@ public final class RecoveryJoin {
         if (!isRepeated && disk.exists(quarantine.marker())) {
             quarantine.lift(); // The existing marker refers to earlier data.
         }
-        // A quarantine keeps the accepted epoch, which may be above that of the other ensemble.
+        // Delete the accepted epoch, because a quarantine would keep it, and it may be higher than the epoch of the
+        // source's ensemble.
         disk.deleteIfExists(directories.snapshots().resolve(EpochFiles.ACCEPTED));
         disk.forceDirectory(directories.snapshots());
         // After a crash, the marker keeps the server from using half of its files.

@@ -29,7 +29,7 @@ public final class SuppliedSnapshot {
     private SuppliedSnapshot() {}
 
     /**
-     * Reads a snapshot, compressed or not. The tree's last zxid is the one that the snapshot records.
+     * Reads a snapshot, compressed or not. The tree's last zxid is taken from the snapshot's content.
      *
      * @throws IOException if the file is not a snapshot or is incomplete; the message describes the defect
      */

@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Stores the {@link RecordedVoters} in the snapshot directory. ZooKeeper and earlier releases ignore the file.
+ * Stores the {@link RecordedVoters} in the snapshot directory. That record lists the ensemble's members after a <em>recovery</em> (a run of
+ * {@code paddock recover}), so that an edited zoo.cfg cannot form a second quorum. It is needed until the recovery ends: see
+ * {@link RecoveryEnd}. ZooKeeper and earlier releases ignore the file.
  *
- * <p>Each recovery has its own file. A server writes the new record before the new snapshot, and a crash must not leave the old data without its record.
+ * <p>Each recovery has its own file, because a server writes the new record before the new snapshot. With a single file, a crash in between
+ * would leave the old data without its record.
  *
- * <p>An empty file with another name marks the end of a recovery. That marker takes precedence over the record, because release 1.2.0 writes
- * the record again whenever it serves.
+ * <p>An empty file with another name marks the end of a recovery. That marker takes precedence over the record, because release 1.2.0
+ * writes the record again whenever it begins to serve clients.
  */
 public final class VotersFile {
 
