@@ -15,7 +15,7 @@ import java.nio.file.Path;
  */
 public final class RenamedCopy {
 
-    /** The string "/" that ends every section of a snapshot. */
+    /** The string "/" that terminates every section of a snapshot. */
     private static final int END = '/';
 
     private static final int END_BYTES = 4 + 1;
@@ -27,7 +27,7 @@ public final class RenamedCopy {
 
     /** True if the snapshot's content is older than its name. A real snapshot may be newer than its name, but never older. */
     static boolean isBehindItsName(Disk disk, SnapshotFile snapshot) throws IOException {
-        return isBehind(lastZxid(disk, snapshot), snapshot);
+        return isOlderThanName(lastZxid(disk, snapshot), snapshot);
     }
 
     /**
@@ -35,10 +35,10 @@ public final class RenamedCopy {
      * snapshot.
      */
     public static boolean provesBehindItsName(Disk disk, SnapshotFile snapshot) throws IOException {
-        return isBehind(lastZxidEvenIfCompressed(disk, snapshot), snapshot);
+        return isOlderThanName(lastZxidEvenIfCompressed(disk, snapshot), snapshot);
     }
 
-    private static boolean isBehind(long last, SnapshotFile snapshot) {
+    private static boolean isOlderThanName(long last, SnapshotFile snapshot) {
         return last == FOLDER || (last >= 0 && last < snapshot.zxid());
     }
 
@@ -55,12 +55,12 @@ public final class RenamedCopy {
     }
 
     private static boolean isOf(long last, SnapshotFile snapshot) {
-        return isBehind(last, snapshot) || (last >= 0 && Zxid.epoch(last) != Zxid.epoch(snapshot.zxid()));
+        return isOlderThanName(last, snapshot) || (last >= 0 && Zxid.epoch(last) != Zxid.epoch(snapshot.zxid()));
     }
 
     /**
-     * Returns the last zxid, and reads the whole file if necessary. It does so only if the zxid in the name has no hex letters and so could
-     * be a date. That excludes most real snapshots.
+     * Returns the last zxid in the snapshot's content. If the end of the file does not show it, reads the whole file, but only if the name
+     * could be a date because it has no hex letters. That skips most real snapshots.
      */
     private static long lastZxidEvenIfCompressed(Disk disk, SnapshotFile snapshot) throws IOException {
         long last = lastZxid(disk, snapshot);

@@ -50,14 +50,14 @@ final class SnappyCompressor {
         Arrays.fill(lastPositions, (char) 0);
         int done = 0;
         for (int at = 1; at <= end - MATCH_BYTES_MIN; ) {
-            int earlier = exchange(in, at);
+            int earlier = swapHashEntry(in, at);
             if ((int) INT.get(in, earlier) == (int) INT.get(in, at)) {
                 int length = matchLength(in, earlier, at, end);
                 literal(in, done, at - done);
                 copy(at - earlier, length);
                 at += length;
                 done = at;
-                exchange(in, at - 1);
+                swapHashEntry(in, at - 1);
             } else {
                 at += 1 + ((at - done) >>> SKIP_SHIFT);
             }
@@ -67,7 +67,7 @@ final class SnappyCompressor {
     }
 
     /** Records this position in the hash table, and returns the previous position with the same hash. */
-    private int exchange(byte[] in, int at) {
+    private int swapHashEntry(byte[] in, int at) {
         int slot = ((int) INT.get(in, at) * 0x9E3779B1) >>> (Integer.SIZE - HASH_BITS);
         int earlier = lastPositions[slot];
         lastPositions[slot] = (char) at;
@@ -87,7 +87,7 @@ final class SnappyCompressor {
     private void literal(byte[] in, int from, int length) {
         if (length > SnappyDecompressor.SHORT_LITERAL_BYTES_MAX) {
             tag(SnappyDecompressor.LITERAL, SnappyDecompressor.SHORT_LITERAL_BYTES_MAX + 1);
-            putTwo(length - 1);
+            putTwoBytes(length - 1);
         } else if (length > 0) {
             tag(SnappyDecompressor.LITERAL, length - 1);
         }
@@ -103,7 +103,7 @@ final class SnappyCompressor {
         }
         for (int left = length; left > 0; left -= SnappyDecompressor.COPY_BYTES_MAX) {
             tag(SnappyDecompressor.COPY, Math.min(left, SnappyDecompressor.COPY_BYTES_MAX) - 1);
-            putTwo(distance);
+            putTwoBytes(distance);
         }
     }
 
@@ -111,7 +111,7 @@ final class SnappyCompressor {
         put((sixBits << 2) | kind);
     }
 
-    private void putTwo(int value) {
+    private void putTwoBytes(int value) {
         put(value);
         put(value >>> Byte.SIZE);
     }

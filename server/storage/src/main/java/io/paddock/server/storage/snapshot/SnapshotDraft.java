@@ -17,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a leader's snapshot to a file while it arrives. The leader's stream lacks only the file's header and
- * checksums. The file has a temporary name that servers ignore, until {@link SnapshotWriter#tryAdopt} renames it.
+ * Writes a leader's snapshot to a temporary file, the <em>draft</em>, while the snapshot is still arriving. The leader's stream lacks only
+ * the file's header and checksums. The file has a temporary name that servers ignore, until {@link SnapshotWriter#tryAdopt} renames it.
  *
- * <p>The draft only saves time. If the disk fails or falls behind, the server abandons the draft and writes the tree
- * afterwards. So a draft can be deleted at any time. The next draft, snapshot or start removes a leftover draft.
+ * <p>The draft only saves time. If the disk fails or falls behind, the server abandons the draft and writes the tree afterwards. So a draft
+ * can be deleted at any time. The next draft, snapshot or start removes a leftover draft.
  *
  * <p>Owned by the receiving thread, and after {@link #finish} by a background thread.
  */
@@ -32,8 +32,8 @@ public final class SnapshotDraft implements AutoCloseable {
     private static final String PREFIX = FileName.UNFINISHED + "received.";
 
     /**
-     * The draft is abandoned above this backlog. The leader gets no response during the last fsync, and must not be slowed to the speed of
-     * this disk either.
+     * The draft is abandoned if more than this many bytes are not yet fsynced. A larger backlog would lengthen the final fsync, during
+     * which the leader gets no response. Waiting for the disk instead would slow the leader's transfer to the speed of this disk.
      */
     static final long UNFORCED_BYTES_MAX = 2L * WritePace.PIECE_BYTES_MAX;
 
@@ -115,8 +115,8 @@ public final class SnapshotDraft implements AutoCloseable {
     }
 
     /**
-     * Completes the file after the last znode. The result waits for the fsync and returns the file, or null if the draft was abandoned. This
-     * method itself does not wait for the disk: if the connection closed meanwhile, the whole received tree would be lost.
+     * Completes the file after the last znode. The returned supplier waits for the fsync and returns the file, or null if the draft was
+     * abandoned. This method itself does not wait for the disk: if the connection closed meanwhile, the whole received tree would be lost.
      */
     public Supplier<Path> finish(long zxid, long digest, SnapshotOptions options) {
         WireOutput end = new WireOutput();

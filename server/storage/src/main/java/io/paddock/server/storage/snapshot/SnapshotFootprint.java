@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The heap that a snapshot's tree would take, computed without building the tree.
+ * The heap that a snapshot's tree would use, computed without building the tree.
  *
  * @param heapBytes the size by the rules of {@link Footprint}
  */

@@ -2,7 +2,7 @@ package io.paddock.server.storage.snapshot;
 
 import java.io.IOException;
 
-/** Decides whether a snapshot may take disk space. An exception aborts the snapshot. Called by the thread that writes. */
+/** Decides whether a snapshot may use disk space. An exception aborts the snapshot. Called by the thread that writes the snapshot. */
 public interface SnapshotGuard {
 
     SnapshotGuard NONE = new SnapshotGuard() {};

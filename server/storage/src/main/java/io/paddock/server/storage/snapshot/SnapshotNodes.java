@@ -22,7 +22,7 @@ final class SnapshotNodes {
     /** The size of the fields after a znode's data: the ACL ID and the stat. */
     private static final int AFTER_DATA_BYTES = Long.BYTES + StatPersisted.BYTES;
 
-    private static final int SHOWN_BYTES_MAX = 300;
+    private static final int PRINTED_PATH_BYTES_MAX = 300;
 
     /** This znode's aversion starts at -1. */
     private static final Path CONFIGURATION = Path.of("/zookeeper/config");
@@ -50,8 +50,8 @@ final class SnapshotNodes {
     }
 
     /**
-     * Passes all znodes to the sink. The loop only calls methods, because the JVM interprets a loop that is entered once for its first
-     * 60,000 iterations.
+     * Passes all znodes to the sink. The loop body is in separate methods, which the JIT compiler compiles early. This loop is entered only
+     * once, so the JVM interprets it for its first 60,000 iterations.
      */
     void passAll() throws IOException {
         while (hasNext()) {
@@ -128,7 +128,7 @@ final class SnapshotNodes {
 
     /** Returns the path shortened and sanitized for a message, because its checksum has not been verified yet. */
     private static String printable(Path path) {
-        return new String(path.utf8(), 0, Math.min(path.length(), SHOWN_BYTES_MAX), StandardCharsets.UTF_8)
+        return new String(path.utf8(), 0, Math.min(path.length(), PRINTED_PATH_BYTES_MAX), StandardCharsets.UTF_8)
                 .replaceAll("\\p{Cntrl}", "?");
     }
 

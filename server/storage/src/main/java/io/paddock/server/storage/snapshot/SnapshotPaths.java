@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** Lists the znodes of a snapshot file with any name, as {@link SnapshotReader#inspect} reads it, but without a tree. Used once, by one thread. */
+/**
+ * Lists the znodes in a snapshot file without building a tree. Like {@link SnapshotReader#inspect}, it accepts any file name. Used once, by
+ * one thread.
+ */
 public final class SnapshotPaths implements SnapshotSink {
 
     /** Receives the root first, with an empty path, and then the other znodes in pre-order. */

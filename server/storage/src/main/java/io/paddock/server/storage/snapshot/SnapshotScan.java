@@ -34,7 +34,7 @@ public final class SnapshotScan implements SnapshotSink {
     }
 
     /**
-     * The zxids that a snapshot shows. Either can be above the zxid in its name, because ZooKeeper's snapshots are fuzzy.
+     * The newest zxids in a snapshot's content. Either can be above the zxid in its name, because ZooKeeper's snapshots are fuzzy.
      *
      * @param newestChange the newest zxid in the stat of a znode
      * @param lastProcessed the last transaction before the file was finished; 0 if the file does not record it. Before ZooKeeper 3.9, only

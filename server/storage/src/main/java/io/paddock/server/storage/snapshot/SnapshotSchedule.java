@@ -8,12 +8,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when the log is rolled and when a snapshot is taken (storage, section 8; decision 0037).
  *
- * <p>The schedule is checked each time the log has grown by a random amount between half and all of a limit. A snapshot is due if the operator
- * has set that limit, or if the log since the last snapshot has reached a random share of a snapshot's size. The random amounts keep the
- * servers of an ensemble from taking their snapshots together.
+ * <p>There are two limits on log growth: a record count ({@code snapCount}) and a size. The schedule makes a decision each time the log has
+ * grown by a random amount between half and all of either limit. If the operator has set that limit explicitly, a snapshot is then due.
+ * Otherwise a snapshot is due only if the log written since the last snapshot has reached a random fraction (the <em>share</em>) of the
+ * snapshot's size. The random amounts keep the servers of an ensemble from taking their snapshots together.
  *
- * <p>A purge script may keep only the newest {@link #LOGS_KEPT} logs. So the schedule rolls the log only for a snapshot. If other causes
- * create that many logs, the schedule also takes a snapshot.
+ * <p>An external purge script may keep only the newest {@link #LOGS_KEPT} logs. So the schedule rolls the log only for a snapshot. If other
+ * causes create that many logs, the schedule also takes a snapshot.
  *
  * <p>The tree of a server without a leader may contain uncommitted transactions, so a due snapshot waits until there is a leader.
  * Thread-safe.
@@ -27,7 +28,7 @@ public final class SnapshotSchedule {
      * @param snapSizeBytes bytes between two decisions; 0 or less for no limit
      * @param countIsSet whether the operator has set {@code snapCount}, which then triggers a snapshot regardless of its cost
      * @param sizeIsSet whether the operator has set {@code snapSizeBytes}, with the same effect
-     * @param standalone whether the tree gets a snapshot after every start that has replayed something
+     * @param standalone true for a standalone server, which takes a snapshot after every start that has replayed transactions
      * @param largeBytes a snapshot above this size counts as large, and is postponed during starts and failovers
      * @param settleMs a large snapshot waits for between half and all of this time after the server begins to serve
      */
@@ -84,14 +85,15 @@ public final class SnapshotSchedule {
     private final BooleanSupplier requestSnapshot;
 
     /** Random numbers from 0 to 1, which place the current limits between half and all of their maximum. */
-    private double recordsDraw;
+    private double recordsRandom;
 
-    private double bytesDraw;
+    private double bytesRandom;
     /**
-     * The random number for the share. It is drawn once per snapshot: with a new number at each roll, every server would end up near the
-     * minimum.
+     * A random number from 0 to 1, which places the share between {@link #SHARE_MIN} and {@link #SHARE_MAX}. It is chosen once per
+     * snapshot. If it were chosen again at each decision, a low number would soon come up, and every server would take its snapshots near
+     * the minimum.
      */
-    private double shareDraw;
+    private double shareRandom;
 
     private long snapshotBytes;
     private long appendedBytes;
@@ -106,8 +108,8 @@ public final class SnapshotSchedule {
     private long retryDelayMs = RETRY_MS_MIN;
 
     /** True while the tree contains only committed transactions. */
-    private boolean agreed;
-    /** Whether the server has served for long enough to take a large snapshot. */
+    private boolean onlyCommitted;
+    /** Whether the server has been serving clients for long enough to take a large snapshot. */
     private boolean settled;
 
     private long settledAtMs = UNSET;
@@ -115,11 +117,14 @@ public final class SnapshotSchedule {
     /** Whether the last batch has reached a limit that the operator has set. */
     private boolean demanded;
     /** True if the log has transactions that no started snapshot covers. */
-    private boolean unsaved;
+    private boolean hasUncoveredTxns;
     /** True if there have been writes, but less than half of the amount that makes the next snapshot due. */
-    private boolean early;
+    private boolean farFromNextSnapshot;
 
-    /** The last zxid that the tree has applied. The initial value ensures that no snapshot waits for the tree before the first report. */
+    /**
+     * The last zxid that the tree has applied. The initial value ensures that no snapshot is delayed before the first call of
+     * {@link #onApplied}.
+     */
     private long appliedZxid = Long.MAX_VALUE;
 
     /**
@@ -140,12 +145,13 @@ public final class SnapshotSchedule {
         this.random = random;
         this.requestSnapshot = requestSnapshot;
         draw();
-        shareDraw = bytesDraw;
+        shareRandom = bytesRandom;
     }
 
+    /** Chooses new random limits for the next decision. */
     private void draw() {
-        recordsDraw = random.nextDouble();
-        bytesDraw = random.nextDouble();
+        recordsRandom = random.nextDouble();
+        bytesRandom = random.nextDouble();
     }
 
     private static long upperHalf(long max, double draw) {
@@ -166,15 +172,15 @@ public final class SnapshotSchedule {
      * @param written whether recovery has written a snapshot of its result
      */
     public synchronized void onRecovered(long replayed, long replayedBytes, boolean written) {
-        unsaved = replayed > 0 && !written;
+        hasUncoveredTxns = replayed > 0 && !written;
         coveredBytes = written ? 0 : -replayedBytes;
         // Otherwise a server that restarts often, and logs little in between, would never take a snapshot.
         boolean reachesLimit = replayed >= snapCount / 2;
         boolean isSet = (options.countIsSet && reachesLimit)
                 || (options.sizeIsSet && options.snapSizeBytes > 0 && replayedBytes >= options.snapSizeBytes / 2);
         boolean byDefault = options.standalone || (isLarge() ? !options.countIsSet && reachesShare(1) : reachesLimit);
-        demanded = unsaved && isSet;
-        pending = unsaved && (isSet || byDefault);
+        demanded = hasUncoveredTxns && isSet;
+        pending = hasUncoveredTxns && (isSet || byDefault);
     }
 
     /**
@@ -183,7 +189,7 @@ public final class SnapshotSchedule {
      * start.
      */
     public synchronized void onLeading() {
-        pending |= unsaved && (!isLarge() || appendedBytes == 0);
+        pending |= hasUncoveredTxns && (!isLarge() || appendedBytes == 0);
     }
 
     /** Called when a snapshot from a leader or an operator has replaced the history. */
@@ -197,7 +203,7 @@ public final class SnapshotSchedule {
     /** Called when a requested snapshot has finished. A failed snapshot is retried, even if the log does not grow. */
     public synchronized void onFinished(boolean written) {
         failed = !written;
-        unsaved |= failed;
+        hasUncoveredTxns |= failed;
         retryAtMs = UNSET;
         if (written) {
             retryDelayMs = RETRY_MS_MIN;
@@ -221,7 +227,7 @@ public final class SnapshotSchedule {
         }
     }
 
-    /** Ends the delay after a failed snapshot. */
+    /** Cancels the retry delay after a failed snapshot. */
     public synchronized void retryNow() {
         pending |= failed;
         failed = false;
@@ -231,7 +237,7 @@ public final class SnapshotSchedule {
 
     /** True if a needed snapshot can start now or is in progress. False while the schedule waits for a leader or for a retry. */
     public synchronized boolean canProgress() {
-        return agreed && !failed;
+        return onlyCommitted && !failed;
     }
 
     /** Reports the last zxid that the tree has applied. Call after recovery, and whenever the tree has changed. */
@@ -242,20 +248,20 @@ public final class SnapshotSchedule {
 
     /** Reports that the tree contains only committed transactions. Call whenever that is true: the call is cheap if no snapshot is pending. */
     public synchronized void onAgreed() {
-        agreed = true;
+        onlyCommitted = true;
         takeIfPending();
     }
 
     /** Called when the server loses its leader or stops. */
     public synchronized void onAgreementLost() {
-        agreed = false;
+        onlyCommitted = false;
         rolledZxid = 0; // The next leader may truncate the log.
         settled = false;
         settledAtMs = UNSET;
     }
 
     public synchronized boolean isAgreed() {
-        return agreed;
+        return onlyCommitted;
     }
 
     /**
@@ -273,16 +279,16 @@ public final class SnapshotSchedule {
             retryAtMs = UNSET;
             pending = true;
         }
-        if (agreed && !settled) {
-            settledAtMs = Math.min(settledAtMs, nowMs + upperHalf(options.settleMs, shareDraw));
+        if (onlyCommitted && !settled) {
+            settledAtMs = Math.min(settledAtMs, nowMs + upperHalf(options.settleMs, shareRandom));
             settled = nowMs >= settledAtMs;
         }
         takeIfPending();
     }
 
     /**
-     * Starts a pending snapshot if possible. A request from {@link #onNeededFiles} is repeated until a snapshot satisfies it, which makes
-     * the snapshot in progress run at full speed.
+     * Starts a pending snapshot if possible. If {@link #onNeededFiles} has asked for a snapshot, the request is repeated until a snapshot
+     * includes the required zxid. A repeated request makes a snapshot that is already in progress run unthrottled.
      */
     private void takeIfPending() {
         boolean filesNeedSnapshot = wantedZxid != NO_SNAPSHOT && appliedZxid >= wantedZxid;
@@ -292,11 +298,11 @@ public final class SnapshotSchedule {
     }
 
     /**
-     * True if a snapshot may start now. A large snapshot stops waiting once the log is as large as the snapshot, because a server that keeps
-     * losing its leader must still take snapshots.
+     * True if a snapshot may start now. A large snapshot is normally postponed after a start or a failover, but only until the log is as
+     * large as the snapshot, because a server that keeps losing its leader must still take snapshots.
      */
     private boolean mayTake() {
-        return agreed
+        return onlyCommitted
                 && appliedZxid >= rolledZxid
                 && (settled || demanded || !isLarge() || uncoveredBytes() >= snapshotBytes);
     }
@@ -307,30 +313,32 @@ public final class SnapshotSchedule {
         }
         pending = false;
         demanded = false;
-        unsaved = false;
+        hasUncoveredTxns = false;
         coveredBytes = appendedBytes;
-        shareDraw = bytesDraw;
+        shareRandom = bytesRandom;
         return true;
     }
 
     /** True if the records and bytes since the last roll have reached a limit. If so, call {@link #tryEndFile} and then {@link #onRolled}. */
     public synchronized boolean isDue(long records, long bytes) {
-        unsaved = true;
-        early = !exceedsSetLimit(2 * records, 2 * bytes) && !(exceeds(2 * records, 2 * bytes) && reachesShare(2));
+        hasUncoveredTxns = true;
+        farFromNextSnapshot =
+                !exceedsSetLimit(2 * records, 2 * bytes) && !(exceeds(2 * records, 2 * bytes) && reachesShare(2));
         demanded |= exceedsSetLimit(records, bytes);
         return exceeds(records, bytes);
     }
 
     /**
-     * Returns true if the current log file should end after that zxid. Otherwise the file grows until a later snapshot. One of the
-     * {@link #LOGS_KEPT} logs is reserved for a restart, unless the snapshot is small and can begin now.
+     * Returns true if the current log file should end after that zxid. Otherwise the file grows until a later snapshot. A restart creates
+     * another log file, so the schedule normally stays one file below {@link #LOGS_KEPT}. It uses that last file only if the snapshot is
+     * small and can begin now.
      */
     public synchronized boolean tryEndFile(long lastZxid) {
-        int logsMax = agreed && !failed && !isLarge() ? LOGS_KEPT : LOGS_KEPT - 1;
+        int logsMax = onlyCommitted && !failed && !isLarge() ? LOGS_KEPT : LOGS_KEPT - 1;
         if (!isSnapshotDue() || neededLogs >= logsMax) {
             return false;
         }
-        rolledZxid = agreed ? lastZxid : 0;
+        rolledZxid = onlyCommitted ? lastZxid : 0;
         return true;
     }
 
@@ -344,9 +352,9 @@ public final class SnapshotSchedule {
         if (!isSnapshotDue()) {
             return;
         }
-        // Set this now, because the next batch first waits for a new file. Until then, the snapshot would run
-        // unthrottled.
-        early = true;
+        // Enable throttling now. The next batch would enable it too, but must first wait for a new log file, and until
+        // then the snapshot would run unthrottled.
+        farFromNextSnapshot = true;
         if (!mayTake()) {
             pending = true;
         } else if (!tryTake() && demanded) {
@@ -359,7 +367,7 @@ public final class SnapshotSchedule {
      * and that no new leader or shutdown is waiting for the files.
      */
     public synchronized boolean hasTime() {
-        return agreed && early;
+        return onlyCommitted && farFromNextSnapshot;
     }
 
     private boolean isLarge() {
@@ -372,7 +380,7 @@ public final class SnapshotSchedule {
 
     /** True if the log since the last snapshot, multiplied by {@code factor}, is large enough to justify a snapshot. */
     private boolean reachesShare(int factor) {
-        double share = SHARE_MIN + shareDraw * (SHARE_MAX - SHARE_MIN);
+        double share = SHARE_MIN + shareRandom * (SHARE_MAX - SHARE_MIN);
         return factor * uncoveredBytes() >= (long) (share * (double) snapshotBytes);
     }
 
@@ -385,10 +393,10 @@ public final class SnapshotSchedule {
     }
 
     private boolean exceedsCount(long records) {
-        return records > upperHalf(snapCount, recordsDraw);
+        return records > upperHalf(snapCount, recordsRandom);
     }
 
     private boolean exceedsSize(long bytes) {
-        return options.snapSizeBytes > 0 && bytes > upperHalf(options.snapSizeBytes, bytesDraw);
+        return options.snapSizeBytes > 0 && bytes > upperHalf(options.snapSizeBytes, bytesRandom);
     }
 }
