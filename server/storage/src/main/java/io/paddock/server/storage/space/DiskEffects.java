@@ -8,10 +8,16 @@ import io.paddock.server.space.DiskLevel;
  */
 public interface DiskEffects {
 
-    /** Gives the replica its disk level and its limit on uncommitted transactions. The replica then calls {@link DiskSpace#onTreeSize}. */
+    /**
+     * Passes the {@link DiskLevel} and the limit on the size of uncommitted transactions to the replica thread. That thread then calls
+     * {@link DiskSpace#onTreeSize}.
+     */
     void publish(DiskLevel level, long uncommittedBytes);
 
-    /** Purges all but that many verified snapshots and their logs, or nothing if {@code keep} is 0. Results in {@code Purged}. */
+    /**
+     * Purges old files, and keeps the newest {@code keep} verified snapshots and their logs. Deletes nothing if {@code keep} is 0. Results
+     * in {@code Purged}.
+     */
     void purge(int keep);
 
     /** Closes the log file now. Results in {@code LOG_APPLIED}, if the replica ever applies the file's last transaction. */

@@ -3,7 +3,7 @@ package io.paddock.server.storage.space;
 import io.paddock.server.space.DiskLevel;
 
 /**
- * The amounts of free space at which a server acts on one file system.
+ * The free-space thresholds for one file system. They determine the {@link DiskLevel}, which says which writes the server still accepts.
  *
  * @param marginBytes a safety margin for the log's preallocation, and for the writes in flight while a new level takes effect
  * @param floorBytes below this, only deletes are accepted; 0 on a file system without the log
@@ -39,7 +39,8 @@ public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, l
     }
 
     /**
-     * Returns the next level. A level improves only with half a margin to spare, so that it does not flap.
+     * Returns the new disk level. The level improves only when the free space exceeds the threshold by half of {@code marginBytes}, so that
+     * the level does not flap.
      *
      * @param freeBytes the free space, which is compared with the reserve
      * @param logBytes the part of the free space that the log can use, which is compared with the floor

@@ -10,14 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the free disk space, publishes the disk level to the replica, and logs level changes.
+ * Measures the free disk space, and derives the {@link DiskLevel}, which says which writes the server still accepts. It publishes the level
+ * to the replica thread, and logs level changes. {@link DiskLimits} defines the thresholds, such as the <em>reserve</em>, below which the
+ * tree may not grow.
  *
- * <p>A timer alone could not keep up with a client that fills a small disk in a fraction of a second. So the policy measures between two batches
- * whenever the log has used a fraction of the remaining space. The leader also keeps fewer writes in flight as the space shrinks.
+ * <p>A timer alone could not keep up with a client that fills a small disk in a fraction of a second. So the policy measures between two
+ * batches whenever the log has used a fraction of the remaining space. The leader also keeps fewer writes in flight as the space shrinks.
  *
- * <p>Backpressure is better than an error. So before the level gets worse, the policy pauses the log while {@link SpaceReclaimer} frees
- * space. Such a pause is called a hold. One hold is short, and a busy machine may need much longer. So near the reserve, the log is held
- * again each time it has grown by a fixed amount.
+ * <p>Slowing clients down is better than refusing their writes. So before the level gets worse, the policy pauses the log while
+ * {@link SpaceReclaimer} frees space. Such a pause is called a hold. A hold lasts at most 1 s, but a busy machine may need much longer to
+ * free the space. So when the free space is near the reserve, the log is held again each time it has grown by a fixed amount.
  *
  * <p>Owned by the log thread, except where a method says otherwise.
  */
@@ -59,7 +61,8 @@ public final class DiskPolicy {
      * Creates the policy.
      *
      * @param retain {@code autopurge.snapRetainCount}, or 0 if purging is not allowed
-     * @param tickMs limits a hold to well below the time after which a leader with a slow disk resigns
+     * @param tickMs the tick time. A hold lasts at most one tick, which is well below the time after which a leader with a slow disk
+     *     resigns.
      * @param serves whether the tree holds only committed transactions, so that a snapshot may be taken
      */
     public DiskPolicy(DiskSpace space, int retain, long tickMs, BooleanSupplier serves, DiskEffects effects) {
@@ -150,8 +153,8 @@ public final class DiskPolicy {
     }
 
     /**
-     * Measures the disks. Updates the budget even while the new level is not published yet, because a learner accepts transactions during a
-     * hold.
+     * Measures the disks. Updates the {@link LogBudget} at once, even if the new level is not published yet, because a learner accepts
+     * transactions during a hold.
      */
     private DiskUsage measure() {
         long usedBytes = space.budget().usedBytes();
@@ -215,7 +218,8 @@ public final class DiskPolicy {
                             + " The server then continues by itself",
                     text(space.log(), measured.log()));
         }
-        // Published after every check, because a restore replaces the replica.
+        // Publish even if nothing has changed, because a restore creates a new Replica object, which does not know the
+        // level.
         effects.publish(measured.level(), Math.max(STRIDE_BYTES_MIN, spareBytes / 8));
     }
 

@@ -11,8 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The file systems of the two data directories, and the space that the current tree needs on them. Prevents snapshots from using up the
- * log's space.
+ * Tracks the file systems of the snapshot and log directories, and the space that the current tree needs on them. Prevents snapshots from
+ * using up the space that the log needs.
+ *
+ * <p>The <em>reserve</em> and the <em>margin</em> are amounts of free space that {@link DiskLimits} defines. The {@link ReserveFile} is a
+ * separate thing: a file that occupies space, which the server releases when the disk is full. A <em>compaction</em> is a snapshot that is
+ * followed at once by a purge (see {@link SpaceReclaimer}).
  *
  * <p>Any thread may use it. Each volatile field has one writer at a time.
  */
@@ -21,13 +25,13 @@ public final class DiskSpace implements SnapshotGuard {
     /** The space that a start or an epoch change needs, plus enough for a few hundred sessions. */
     static final long MINIMUM_BYTES = 32 << 10;
 
-    /** The space that a server always leaves free, so that it can restart. The extra half covers partly used blocks. */
+    /** The space that a server always leaves free, so that it can restart. It is 50% above the minimum, to allow for partly used blocks. */
     static final long RESTART_BYTES = MINIMUM_BYTES + MINIMUM_BYTES / 2;
 
     /** The size of the reserve file on a disk with plenty of space. */
     private static final long SMALL_FILE_BYTES = 1 << 20;
 
-    /** With less free space than this above the reserve, the reserve file grows to a whole margin. */
+    /** If the free space exceeds the reserve by less than this, the reserve file grows to the size of the margin. */
     private static final long PLENTY_BYTES = 1 << 30;
 
     /** The file system that holds a data directory. */
@@ -52,8 +56,8 @@ public final class DiskSpace implements SnapshotGuard {
     /** True if a purge follows each snapshot at once. The snapshot may then borrow the space that is reserved for deletes. */
     private volatile boolean compacting;
 
-    // The sizes of the snapshot that is being written. During a compaction, its written bytes count until the purge is
-    // over.
+    // The sizes of the snapshot that is being written. During a compaction, writtenBytes is not reset until the purge
+    // has finished.
     private volatile long expectedBytes;
     private volatile long writtenBytes;
     private long uncompressedBytes;
@@ -152,7 +156,10 @@ public final class DiskSpace implements SnapshotGuard {
         return limits(fileSystem).isCritical(fileSystem.reserveFile.freeBytes());
     }
 
-    /** Whether a snapshot as large as this server's tree fits twice: as an uncompressed spool, and as the final file. */
+    /**
+     * Whether a snapshot as large as this server's tree fits twice: as an uncompressed temporary file (the spool) during a transfer from
+     * the leader, and as the final file.
+     */
     boolean spoolFits() {
         return !enforced || tree.snapshotBytes() + snapshotBytes() < availableForSnapshot() - RESTART_BYTES;
     }
@@ -216,7 +223,7 @@ public final class DiskSpace implements SnapshotGuard {
         }
     }
 
-    /** Returns how much of the available space a snapshot must leave. */
+    /** Returns how much of the available space a snapshot must leave free. */
     private long bytesToLeave(long availableBytes, boolean purgeFollows) {
         DiskLimits limits = limits(data);
         if (snapshotBytes() <= availableBytes / 8) {

@@ -30,8 +30,9 @@ public final class LearnerSpace {
     private volatile long snapshotBytes;
 
     /**
-     * True if the received snapshot may have a draft file. The draft may be unfinished or have failed, so the measured free space reliably
-     * includes the snapshot only after the history has been replaced.
+     * True if the received snapshot may have been written to a temporary file (a draft) during the transfer. That file may be unfinished,
+     * or writing it may have failed. So the measured free space reliably accounts for the snapshot only after the snapshot has replaced the
+     * data files.
      */
     private volatile boolean hasDraft;
 
@@ -80,7 +81,7 @@ public final class LearnerSpace {
     }
 
     /**
-     * Wraps an intake so that it aborts the transfer of a snapshot that does not fit in addition to the existing files.
+     * Wraps a {@link SnapshotIntake} so that it aborts the transfer of a snapshot that does not fit in addition to the existing files.
      *
      * @param spools whether the intake stores the snapshot uncompressed first
      */
@@ -89,8 +90,9 @@ public final class LearnerSpace {
             return intake;
         }
         return (stream, hashSeed, zxid, recordBytesMax) -> {
-            Limited limited = new Limited(stream, spools);
-            // A draft only saves time, and would fill the disk at each attempt.
+            SizeLimitedStream limited = new SizeLimitedStream(stream, spools);
+            // Writing the file during the transfer only saves time. On a nearly full disk, it would fill the disk at
+            // each attempt.
             boolean skipsDraft = !spools && policy.usage().level() != DiskLevel.NORMAL;
             ReceivedSnapshot received =
                     (skipsDraft ? SnapshotIntake.IN_MEMORY : intake).read(limited, hashSeed, zxid, recordBytesMax);
@@ -103,13 +105,13 @@ public final class LearnerSpace {
     }
 
     /** Aborts the transfer when the snapshot exceeds the available space. Does not close the underlying stream. */
-    private final class Limited extends FilterInputStream {
+    private final class SizeLimitedStream extends FilterInputStream {
         private final ReserveFile reserveFile = space.data().reserveFile();
         private final long limitBytes = space.availableForSnapshot() - DiskSpace.RESTART_BYTES;
         private final boolean spools;
         private long bytes;
 
-        Limited(InputStream stream, boolean spools) {
+        SizeLimitedStream(InputStream stream, boolean spools) {
             super(stream);
             this.spools = spools;
         }

@@ -5,8 +5,8 @@ import io.paddock.server.storage.log.LogFormat;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Tracks the space on the log's file system between two measurements, so that a server accepts no transaction that it cannot write. All counts
- * run from the start of the process.
+ * Tracks the space on the log's file system between two measurements, so that a server accepts no transaction that it cannot write. A
+ * transaction is <em>accepted</em> when it is queued for the log. All byte counts are totals since the start of the process.
  *
  * <p>Thread-safe. The replica thread accepts transactions, and the log thread logs them and measures.
  */
@@ -19,14 +19,17 @@ public final class LogBudget implements LogLimit {
 
     private volatile long loggedBytes;
 
-    /** The disk is full when the accepted and the other bytes reach this sum. */
+    /** The disk is full when the sum of {@link #acceptedBytes} and {@link #otherBytes} reaches this value. */
     private volatile long fullAtBytes = Long.MAX_VALUE;
 
     private volatile long waitAtBytes = Long.MAX_VALUE;
     /** The space that the last refused transaction needed, or 0. */
     private volatile long refusedBytes;
 
-    /** Any remaining space above this amount counts as slack for {@link #hasSlack}. */
+    /**
+     * The space that must remain for logging deletes, or {@link Long#MAX_VALUE} unless the disk is nearly full. {@link #hasSlack} is true
+     * while more than this remains.
+     */
     private volatile long neededBytes = Long.MAX_VALUE;
 
     /** Call for every transaction that goes to the log, in any role. */

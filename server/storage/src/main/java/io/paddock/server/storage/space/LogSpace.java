@@ -2,7 +2,10 @@ package io.paddock.server.storage.space;
 
 import io.paddock.server.storage.log.TxnLogListener;
 
-/** Releases space from the reserve file for the log, and tracks the open log file, which a purge must not delete. Owned by the log thread. */
+/**
+ * Frees disk space for the transaction log when necessary, by shrinking the {@link io.paddock.server.storage.io.ReserveFile}. Also tracks
+ * the open log file, which a purge must not delete. Owned by the log thread.
+ */
 public class LogSpace implements TxnLogListener {
 
     private final DiskSpace space;

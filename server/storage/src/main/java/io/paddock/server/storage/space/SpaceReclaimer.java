@@ -11,11 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees disk space when it is low. A run first purges. It then compacts if that frees enough space: it closes the log file, takes a snapshot
- * and purges again. If purging is not allowed, it only takes the snapshot, so that {@code zkCleanup.sh} has something to remove.
+ * Frees disk space when it is low. One attempt to free space is called a <em>run</em>. A run first purges old snapshots and logs. If a new
+ * snapshot would free enough further space, the run continues with a <em>compaction</em>: it closes the log file, takes a snapshot and
+ * purges again. If purging is not allowed, it only takes the snapshot, so that {@code zkCleanup.sh} has something to remove.
  *
- * <p>It keeps fewer snapshots than {@code autopurge.snapRetainCount} only while writes are about to be refused, and after the deletes that end
- * such a shortage.
+ * <p>It keeps fewer snapshots than {@code autopurge.snapRetainCount} only while writes are about to be refused, and after clients have
+ * resolved such a shortage by deleting znodes.
  *
  * <p>Owned by its {@link DiskPolicy}.
  */
@@ -30,12 +31,12 @@ final class SpaceReclaimer {
     private static final long UNSET = Long.MIN_VALUE;
 
     /**
-     * The minimum gain of a compaction without a purge. It exceeds a new log file's preallocation, so that one compaction does not trigger
-     * the next.
+     * The minimum space that a compaction must make removable if purging is not allowed. It exceeds a new log file's preallocation, so that
+     * one compaction does not trigger the next.
      */
     private static final long UNPURGED_GAIN_MIN = 512 << 10;
 
-    /** The steps of a run, in order. Each waits for the result of one effect. */
+    /** The steps of a run, in order. Each step waits for the result of one call of {@link DiskEffects}. */
     private enum Phase {
         IDLE,
         /**
@@ -62,9 +63,12 @@ final class SpaceReclaimer {
     private long appendedBytes;
 
     /** True if this server had no space for data from its leader. */
-    private boolean starved;
+    private boolean refusedLeaderData;
 
-    /** The snapshot size when growth was last refused, or at the last compaction since then. */
+    /**
+     * The snapshot size at the time when writes were last refused for lack of space. A later compaction may update it. See
+     * {@link #hasShrunk}.
+     */
     private long shortageSnapshotBytes;
 
     // The state at the start of the last run.
@@ -76,11 +80,11 @@ final class SpaceReclaimer {
     /** The value of {@link #appendedBytes} when the last successful compaction began. */
     private long freedAtBytes;
 
-    // The current purge.
+    // The state of the current purge.
     private int keep;
     private boolean keepsOne;
 
-    // The last compaction.
+    // The state of the last compaction.
     private long compactedAtBytes = -1;
     private long compactedSnapshotBytes;
     private long commitDeadlineMs;
@@ -123,7 +127,7 @@ final class SpaceReclaimer {
 
     void onEvent(DiskEvent event, long nowMs) {
         if (event instanceof DiskEvent.Refused) {
-            starved = true;
+            refusedLeaderData = true;
         } else if (event instanceof DiskEvent.Purged listed && phase == Phase.INVENTORY) {
             onInventory(listed.files());
         } else if (event instanceof DiskEvent.Purged purged) {
@@ -141,7 +145,7 @@ final class SpaceReclaimer {
         }
     }
 
-    /** Starts a run if there may be work for one. */
+    /** Called after each measurement of the disks. Starts a run if space is short or a reserve file should grow. */
     void onChecked(DiskUsage usage, long nowMs) {
         if (!space.isEnforced()) {
             return;
@@ -151,7 +155,7 @@ final class SpaceReclaimer {
         }
         boolean wanted = usage.data().low()
                 || usage.log().low()
-                || starved
+                || refusedLeaderData
                 || hasShrunk()
                 || space.lacksReserveFile(space.log(), usage.log().freeBytes())
                 || space.lacksReserveFile(space.data(), usage.data().freeBytes());
@@ -241,7 +245,7 @@ final class SpaceReclaimer {
         } else if (hadToFree && hasShrunk() && gainBytes(files) < marginBytes() / 2) {
             shortageSnapshotBytes = space.snapshotBytes();
         }
-        starved = false;
+        refusedLeaderData = false;
         growReserveFiles();
     }
 
@@ -258,15 +262,16 @@ final class SpaceReclaimer {
         if ((compactedAtBytes == appendedBytes && !hasShrunk()) || nowMs < nextCompactionMs || !serves.getAsBoolean()) {
             return false;
         }
-        long worthBytes;
+        long minimumGainBytes;
         if (mustFree()) {
-            worthBytes = Math.max(marginBytes() / 2, purges ? 0 : Math.max(UNPURGED_GAIN_MIN, space.snapshotBytes()));
+            minimumGainBytes =
+                    Math.max(marginBytes() / 2, purges ? 0 : Math.max(UNPURGED_GAIN_MIN, space.snapshotBytes()));
         } else if (purges && isLow()) {
-            worthBytes = Math.max(Math.max(marginBytes(), space.snapshotBytes()), freeBytes(space.log()) / 4);
+            minimumGainBytes = Math.max(Math.max(marginBytes(), space.snapshotBytes()), freeBytes(space.log()) / 4);
         } else {
             return false;
         }
-        return gainBytes(files) >= worthBytes && space.snapshotFits(purges);
+        return gainBytes(files) >= minimumGainBytes && space.snapshotFits(purges);
     }
 
     /** Returns the space that a snapshot of the current tree would save, compared with the files that recovery reads now. */
@@ -276,14 +281,17 @@ final class SpaceReclaimer {
     }
 
     private boolean mustFree() {
-        return starved || hasShrunk() || space.fileSystems().stream().anyMatch(space::isCritical);
+        return refusedLeaderData || hasShrunk() || space.fileSystems().stream().anyMatch(space::isCritical);
     }
 
     private boolean isLow() {
         return space.fileSystems().stream().anyMatch(each -> space.limits(each).isLow(true, freeBytes(each)));
     }
 
-    /** Whether the tree has halved since a shortage. The files of the large tree would otherwise stay until the next shortage. */
+    /**
+     * True if the tree has shrunk to half its size since writes were refused. That triggers a run, because the snapshots and logs of the
+     * large tree would otherwise remain until the next shortage.
+     */
     private boolean hasShrunk() {
         long snapshotBytes = space.snapshotBytes();
         return shortageSnapshotBytes - snapshotBytes >= Math.max(snapshotBytes, marginBytes() / 2);

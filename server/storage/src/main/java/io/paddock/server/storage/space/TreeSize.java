@@ -15,8 +15,9 @@ public record TreeSize(long snapshotBytes, long deleteBytes) {
     private static final long DELETE_BYTES = 64;
 
     /**
-     * The assumed maximum path length, because the tree knows only the total size of paths and data. If paths are longer, the first deletes
-     * shrink the tree enough for an early snapshot before the space runs out.
+     * The assumed maximum path length, because the tree knows only the total size of paths and data. If paths are longer, the estimate is
+     * too low. That is safe: the first deletes then shrink the tree so much that the server can take a snapshot and purge the log before
+     * the space runs out.
      */
     private static final long PATH_BYTES_MAX = 128;
 
