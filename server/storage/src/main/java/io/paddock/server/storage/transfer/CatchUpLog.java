@@ -11,9 +11,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Reads the log for learners, and remembers each connection's position. So the next part needs no search, and a purge can keep the files
- * that are still to be sent. A connection is forgotten when it has read nothing for {@code keepMs}, so callers need not report that it has
- * closed.
+ * Reads the transaction log on disk for learners that are catching up. A long range of transactions is sent in several parts
+ * ({@link LogPart}). This class remembers each connection's position in the log, so that the next part needs no search, and so that a purge
+ * can keep the files that are still to be sent. A connection is forgotten when it has read nothing for {@code keepMs}, so callers need not
+ * report that it has closed.
  *
  * <p>Thread-safe, but only one thread at a time may use a given connection. The searches block on disk I/O.
  */
@@ -43,7 +44,8 @@ public final class CatchUpLog {
     /**
      * Returns a DIFF with all transactions that the learner lacks, or null if it would exceed the limits.
      *
-     * @param inTime returns false when the search must stop, because the learner receives nothing during it
+     * @param inTime returns false when the search has taken too long. The time is limited because the learner receives nothing during the
+     *     search.
      * @throws IOException if the log lacks any of the transactions, or the search takes too long
      */
     public LogDiff tryFindDiff(

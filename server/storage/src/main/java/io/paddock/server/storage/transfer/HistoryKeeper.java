@@ -31,8 +31,12 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * Changes this server's files as a leader requests, on the log thread and in the order of the requests. Each change is reported when it is
- * durable. A failure terminates the process (hazard H41).
+ * Changes this server's data files while it syncs with a leader: truncates the log, installs the leader's snapshot, and writes the epoch
+ * files. The changes run on the log thread, in the order of the requests. A change's callback runs when the change is durable. A failure
+ * terminates the process (hazard H41).
+ *
+ * <p>The <em>quarantine marker</em> is a file that marks this server's data as untrusted (see {@link Quarantine}). A <em>recovery</em> is a
+ * run of {@code paddock recover}, which rebuilds an ensemble after a quorum loss (see {@link RecoveryId}).
  */
 public final class HistoryKeeper {
 
@@ -71,7 +75,10 @@ public final class HistoryKeeper {
 
     /** Whether the quarantine marker must stay until a leader's snapshot is on disk. A marker for incorrect data is never removed. */
     private boolean quarantined;
-    /** True if data may be missing, and no quarantine marker would record that while a snapshot replaces the files. */
+    /**
+     * True if this server started with no data or incomplete data, and has no quarantine marker. A marker must then be written before a
+     * snapshot replaces the files.
+     */
     private boolean withoutData;
     /** True if the leader's snapshot is on disk, so that the next write of the epochs removes the quarantine marker. */
     private boolean restored;
@@ -81,18 +88,18 @@ public final class HistoryKeeper {
 
     private long epochAtStart;
 
-    /** The epoch of the recovery that the tree on disk descends from. */
+    /** The epoch of the last recovery in the history of the data on disk, or 0 if there was none. */
     private long recoveredEpoch;
 
     private JoinedRecovery joined = JoinedRecovery.NONE;
 
     /**
-     * Creates the keeper.
+     * Creates an instance.
      *
      * @param disk a {@link io.paddock.server.storage.io.ProgressDisk} if the replica must be notified of each fsync
      * @param logs opens the log that continues after a zxid
      * @param lock held while files are removed or replaced, because another thread writes snapshots and purges
-     * @param beforeSmallFile makes space for an epoch file or a marker on a full disk
+     * @param beforeSmallFile frees space for an epoch file or a marker if the disk is full
      */
     public HistoryKeeper(
             Options options,
@@ -146,7 +153,7 @@ public final class HistoryKeeper {
             EpochFiles.Epochs loaded = epochs.load(lastZxid, recoveredEpoch);
             epochAtStart = loaded.current();
             joined = loadJoin();
-            endJoinAt(loaded.accepted());
+            deleteJoinIfComplete(loaded.accepted());
             return loaded;
         } catch (IOException e) {
             throw new StorageFailure(
@@ -233,7 +240,7 @@ public final class HistoryKeeper {
                 .tree();
     }
 
-    /** Loads the recorded voters. Call before the log thread starts. */
+    /** Loads the member lists that were recorded after a recovery (see {@link VotersFile}). Call before the log thread starts. */
     public RecordedVoters loadVoters(Tree tree) {
         try {
             return new VotersFile(
@@ -254,7 +261,9 @@ public final class HistoryKeeper {
         }
     }
 
-    /** Returns the recovery that this server has joined. Call after {@link #loadEpochs}, and before the log thread starts. */
+    /**
+     * Returns the recovery whose data this server is waiting for, if any. Call after {@link #loadEpochs}, and before the log thread starts.
+     */
     public JoinedRecovery joined() {
         return joined;
     }
@@ -268,8 +277,11 @@ public final class HistoryKeeper {
         });
     }
 
-    /** Deletes the join file once the join is complete. A leftover file would apply again if an operator put older data back. */
-    private void endJoinAt(long acceptedEpoch) throws IOException {
+    /**
+     * Deletes the {@link JoinFile} once this server has the recovered data. A leftover file would apply again if an operator put older data
+     * back.
+     */
+    private void deleteJoinIfComplete(long acceptedEpoch) throws IOException {
         if (!joined.isPendingAt(acceptedEpoch)) {
             joinFile.delete();
             joined = JoinedRecovery.NONE;
@@ -297,7 +309,7 @@ public final class HistoryKeeper {
                 quarantine.liftIfRestored();
             }
             if (joined.recovery().exists()) {
-                endJoinAt(accepted);
+                deleteJoinIfComplete(accepted);
             }
             onDone.run();
             return log;
@@ -307,23 +319,23 @@ public final class HistoryKeeper {
     /**
      * Replaces the whole history with this tree. Must be called by the thread that owns the tree.
      *
-     * @param draft the file that {@link #intake} may have written for this tree
+     * @param draft supplies the snapshot file that {@link #intake} wrote during the transfer, or null if there is none
      * @param onProgress called periodically while the snapshot is written
      */
     public void replace(Tree received, Supplier<Path> draft, Runnable onProgress, long zxid, Runnable onDone) {
         TreeCapture capture = received.capture();
-        long itsRecovery = RecoveryMark.recoveredEpoch(received);
+        long receivedRecoveryEpoch = RecoveryMark.recoveredEpoch(received);
         logThread.accept(log -> {
             log.close();
-            replace(capture, itsRecovery, draft, onProgress, zxid);
+            replace(capture, receivedRecoveryEpoch, draft, onProgress, zxid);
             onDone.run();
             return logs.apply(zxid);
         });
     }
 
     /**
-     * Replaces the whole history with the tree in a spool, and passes that tree to {@code onDone}. If the tree cannot be loaded, no file is
-     * changed.
+     * Replaces the whole history with the tree in a temporary snapshot file (the spool), and passes that tree to {@code onDone}. If the
+     * tree cannot be loaded, no file is changed.
      */
     public void replace(SnapshotSpool spool, Runnable onProgress, long zxid, Consumer<Tree> onDone) {
         logThread.accept(log -> {
@@ -338,10 +350,11 @@ public final class HistoryKeeper {
         });
     }
 
-    /** Closes the capture. */
-    private void replace(TreeCapture capture, long itsRecovery, Supplier<Path> draft, Runnable onProgress, long zxid)
+    /** Replaces the data files with a snapshot of the captured tree, and closes the capture. */
+    private void replace(
+            TreeCapture capture, long receivedRecoveryEpoch, Supplier<Path> draft, Runnable onProgress, long zxid)
             throws IOException {
-        if (itsRecovery < recoveredEpoch) {
+        if (receivedRecoveryEpoch < recoveredEpoch) {
             capture.close();
             throw new StorageFailure(
                     "The leader's data does not descend from the recovery in epoch " + recoveredEpoch
@@ -359,7 +372,7 @@ public final class HistoryKeeper {
         onProgress.run();
         try (capture) {
             synchronized (lock) {
-                if (itsRecovery > recoveredEpoch) {
+                if (receivedRecoveryEpoch > recoveredEpoch) {
                     files.supersede(capture, drafted, options.snapshots, onProgress);
                 } else {
                     files.replace(capture, drafted, options.snapshots, onProgress);
@@ -369,9 +382,9 @@ public final class HistoryKeeper {
                 }
             }
         }
-        recoveredEpoch = itsRecovery;
-        if (quarantined && itsRecovery > 0 && zxid == Zxid.of(itsRecovery, 0)) {
-            quarantine.liftIfRestored(); // A crash must not leave the recovery's epoch without its snapshot.
+        recoveredEpoch = receivedRecoveryEpoch;
+        if (quarantined && receivedRecoveryEpoch > 0 && zxid == Zxid.of(receivedRecoveryEpoch, 0)) {
+            quarantine.liftIfRestored(); // A crash must not leave the recovered epoch without its snapshot.
         }
         restored = quarantined;
         quarantined = false;

@@ -35,8 +35,8 @@ public final class LogDiff {
         void send(QuorumPacket packet) throws IOException;
     }
 
-    /** The size of the headers of a PROPOSAL and a COMMIT. */
-    private static final int SENT_BYTES = 40;
+    /** The combined header size of the PROPOSAL and COMMIT packets that are sent for each transaction. */
+    private static final int PACKET_HEADERS_BYTES = 40;
 
     private final CatchUpLog.Reader reader;
     private final LoggedSpans logged;
@@ -52,7 +52,7 @@ public final class LogDiff {
     static LogDiff tryFind(CatchUpLog.Reader reader, MissingTxnRange missing, Limits limits, BooleanSupplier inTime)
             throws IOException {
         long count = missing.count();
-        long sentBytes = count * SENT_BYTES;
+        long sentBytes = count * PACKET_HEADERS_BYTES;
         long heapBytes = count * TxnFootprint.KEPT_BYTES;
         for (Proposal newer : missing.newer()) {
             sentBytes += newer.bytes();

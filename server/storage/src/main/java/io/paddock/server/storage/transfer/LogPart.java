@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends the first part of a learner's missing transactions, from the log on disk (decision 0037). It holds one record
- * at a time.
+ * Sends the oldest of a learner's missing transactions from the log on disk (decision 0037). It is used if all of them would not fit into
+ * the learner's heap as one DIFF, so that they must be sent in several parts. Only one record is in memory at a time.
  *
  * <p>Used by one thread.
  */

@@ -33,7 +33,7 @@ final class LoggedSpans implements Closeable {
     private LogFileReader reader;
     private int span;
 
-    /** The zxid of the next transaction. Valid while a span remains. */
+    /** The zxid of the next transaction. Valid until the last range has been read. */
     private long wanted;
 
     /** Where reading begins in the first file: at the first transaction, or before it. */

@@ -23,8 +23,8 @@ public interface SnapshotIntake {
     ReceivedSnapshot read(InputStream stream, long hashSeed, long zxid, long recordBytesMax) throws IOException;
 
     /**
-     * Returns an intake that also writes a {@linkplain ReceivedSnapshot#draft draft} of the snapshot file during the transfer. If snapshots
-     * are compressed, it writes no draft, because the leader would have to wait for the compression.
+     * Returns an intake that also writes the snapshot to a temporary file, the {@linkplain ReceivedSnapshot#draft draft}, during the
+     * transfer. If snapshots are compressed, it writes no draft, because the leader would have to wait for the compression.
      */
     static SnapshotIntake drafting(Disk disk, Path directory, SnapshotOptions options) throws IOException {
         SnapshotDraft.removeAll(disk, directory);

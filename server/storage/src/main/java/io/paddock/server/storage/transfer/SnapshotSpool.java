@@ -17,11 +17,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32C;
 
 /**
- * Stores a leader's snapshot in a temporary file when the heap cannot hold both the new tree and this server's current
+ * Stores a leader's snapshot in a temporary file, the <em>spool</em>, when the heap cannot hold both the new tree and this server's current
  * tree. The server keeps its current tree until the whole snapshot has arrived, so a failed transfer loses nothing.
  *
- * <p>The file is not part of the history: it is not fsynced, and recovery ignores it. The next spool or start removes a
- * leftover file. Immutable.
+ * <p>The file is not part of the history: it is not fsynced, and recovery ignores it. The next spool or start removes a leftover file.
+ * Immutable.
  */
 public final class SnapshotSpool {
 
