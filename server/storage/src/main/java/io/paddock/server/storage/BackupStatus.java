@@ -25,8 +25,9 @@ import java.util.regex.Pattern;
 /**
  * The status file that a successful backup writes in {@code dataDir/backup-status}. The server uses it to report the backup's age.
  *
- * <p>A file survives restarts and needs no credentials, and no client can forge it. It has a directory of its own, so that a backup job can mount
- * that directory read-write and the data read-only. Losing the file affects only the metrics, so it is not fsynced.
+ * <p>The status is a file because a file survives restarts, can be written without credentials, and cannot be forged by a client. The file
+ * has a directory of its own, so that a backup job can mount that directory read-write and the data read-only. Losing the file affects only
+ * the metrics, so it is not fsynced.
  *
  * @param timeMs when the last successful backup began
  * @param count the number of successful backups so far
@@ -67,13 +68,13 @@ public record BackupStatus(long timeMs, long count) {
             }
         }
         if (!Files.isDirectory(file.getParent())) {
-            give(PrivateFiles.createDirectories(file.getParent()), owner);
+            changeOwner(PrivateFiles.createDirectories(file.getParent()), owner);
         }
-        // Backups into different folders may end at the same time. A temporary file has mode 600.
+        // Backups into different folders may finish at the same time. A temporary file has mode 600.
         Path next = Files.createTempFile(file.getParent(), "last", ".tmp");
         try {
             Files.writeString(next, text);
-            give(next, owner);
+            changeOwner(next, owner);
             BusyFiles.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             BusyFiles.deleteIfExists(next);
@@ -84,7 +85,7 @@ public record BackupStatus(long timeMs, long count) {
     private static void writeAsRoot(SecureDirectoryStream<Path> data, Path file, String text, UserPrincipal owner)
             throws IOException {
         if (!data.getFileAttributeView(PosixFileAttributeView.class).getOwner().equals(owner)) {
-            // Fails if a link has led to a directory that is not a server's.
+            // Fails unless this is a data directory, in case a symbolic link has redirected the path.
             data.newDirectoryStream(Path.of("version-2")).close();
         }
         boolean missing = Files.notExists(file.getParent(), LinkOption.NOFOLLOW_LINKS);
@@ -118,7 +119,7 @@ public record BackupStatus(long timeMs, long count) {
         }
     }
 
-    private static void give(Path path, UserPrincipal owner) throws IOException {
+    private static void changeOwner(Path path, UserPrincipal owner) throws IOException {
         try {
             PrivateFiles.giveTo(path, owner);
         } catch (IOException notRoot) {

@@ -7,7 +7,7 @@ public final class HeapBudget {
 
     public static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
-    /** The budget for this heap. Use only its heap shares: its direct memory shares are meaningless. */
+    /** The division of this JVM's heap into memory limits. Use only the heap limits: the limits for direct memory are meaningless here. */
     public static final MemoryBudget SHARES = new MemoryBudget(HEAP_BYTES, HEAP_BYTES, 1);
 
     private HeapBudget() {}

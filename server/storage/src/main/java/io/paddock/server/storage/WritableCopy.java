@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a file that this process can read but not write with a writable copy. A server that ran as another user
- * leaves such files. ZooKeeper needs only a writable directory, because it does not rewrite an old log as
- * {@code LogRepair} does.
+ * Replaces a file that this process can read but not write with a writable copy. A server that ran as another user leaves such files.
+ * ZooKeeper can start with them, because it never modifies an old log. Paddock needs the copy, because {@code LogRepair} does modify old
+ * logs.
  */
 final class WritableCopy {
 
@@ -24,25 +24,25 @@ final class WritableCopy {
      * The temporary name, which no server mistakes for a data file. After a crash, the next start makes the same copy again and overwrites
      * the leftover file.
      */
-    private static final String DRAFT = "paddock.copy";
+    private static final String TEMPORARY_NAME = "paddock.copy";
 
     private WritableCopy() {}
 
     /** Replaces the file atomically, so that it has its full content after a crash at any point. */
     static synchronized void replace(Path file) throws IOException {
-        Path draft = file.resolveSibling(DRAFT);
+        Path temporary = file.resolveSibling(TEMPORARY_NAME);
         try {
             // The copy keeps the mode, so it is no more readable than the original.
-            Files.copy(file, draft, StandardCopyOption.REPLACE_EXISTING);
-            if (!draft.toFile().setWritable(true)) {
+            Files.copy(file, temporary, StandardCopyOption.REPLACE_EXISTING);
+            if (!temporary.toFile().setWritable(true)) {
                 throw new IOException(file + " is read-only, and its copy cannot be made writable");
             }
-            try (FileChannel copy = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+            try (FileChannel copy = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 copy.force(true);
             }
-            DurableFiles.rename(draft, file);
+            DurableFiles.rename(temporary, file);
         } finally {
-            BusyFiles.deleteIfExists(draft);
+            BusyFiles.deleteIfExists(temporary);
         }
         LOG.info("Replaced {} with a writable copy, because this user cannot write the original", file);
     }

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Runs the {@link HistoryReplacement} of a restore or a recovery on real files. */
+/**
+ * Replaces a server's data files for a backup restore or for {@code paddock recover}. {@link HistoryReplacement} defines the steps. This
+ * class runs them on the real file system, preserves the file permissions, and explains a failure to the operator.
+ */
 public final class DataReplacement {
 
     /** Writes the snapshot of the new epoch and performs any later steps. Returns the folders with the previous files. */
@@ -30,7 +33,7 @@ public final class DataReplacement {
 
     private DataReplacement() {}
 
-    /** Throws unless this user can write the directories, and move the previous files. Changes nothing. */
+    /** Throws unless this user can both write to the directories and move the existing data files. Changes nothing. */
     public static void check(DataDirs directories) throws IOException {
         for (Path directory : List.of(directories.snapshots(), directories.logs())) {
             FileChecks.requireWritableDirectory(directory);
@@ -43,8 +46,9 @@ public final class DataReplacement {
     /**
      * Runs the steps and returns the folders with the previous files. The caller must hold the directory lock.
      *
-     * <p>The epoch files keep their permissions. The other files get the permissions of the newest snapshot, except those for "others",
-     * because a backup is private. In an empty directory, all files are private.
+     * <p>The epoch files keep their permissions. The other files get the permissions of the newest snapshot. The permission bits for
+     * "others" are cleared, because the data may come from a backup that only its owner could read. In an empty directory, all files are
+     * private.
      */
     public static List<Path> run(DataDirs directories, long epoch, Steps steps) throws IOException {
         // These empty files hold the permissions while the previous files are moved away.

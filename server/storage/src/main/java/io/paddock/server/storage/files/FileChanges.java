@@ -11,8 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * New contents for several small text files, which are written in the order in which they were added. Add the file that puts the others into effect
- * last, so that a crash leaves a usable state. Each file keeps its permissions. Used once, by one thread.
+ * Collects new contents for several small text files, and then writes the files in the order in which they were added. If one file refers
+ * to the others, as zoo.cfg does, add that file last, so that a crash leaves a usable state. Each file keeps its permissions. Used once, by
+ * one thread.
  */
 public final class FileChanges {
 
@@ -82,7 +83,10 @@ public final class FileChanges {
         return Files.exists(original) && !Files.exists(copy) ? put(copy, Files.readAllBytes(original), original) : this;
     }
 
-    /** Plans a copy of a mounted file's present text and permissions, because such a file is not replaced atomically. */
+    /**
+     * Plans a backup copy with the current text and permissions if the original is a {@link MountedFile}. Such a file cannot be replaced
+     * atomically.
+     */
     public FileChanges copyIfMounted(Path original, Path copy) throws IOException {
         if (MountedFile.isMountPoint(original)) {
             changes.add(new Change(copy, Files.readAllBytes(original), original));

@@ -6,10 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Runs disk work in the background on the part of a large file that a thread has already passed, so that little work
- * remains at the end. One step runs at a time, on a {@code paddock-disk} thread that exits after the step. A small file
- * needs no step. No step runs after a failed step, because a second fsync could report success for lost data (hazard
- * H41).
+ * Runs disk work, such as an fsync, in the background while a thread reads or writes a large file. Each step covers a range that the thread
+ * has already finished, so little work remains when the thread reaches the end of the file. One step runs at a time, on a
+ * {@code paddock-disk} thread that exits after the step. A small file needs no step. No step runs after a failed step, because a second
+ * fsync could report success for lost data (hazard H41).
  *
  * <p>Owned by the thread that reads or writes the file.
  */

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A disk that reports each finished fsync, so that a task with several of them does not look like a hung disk. Immutable.
+ * A disk that reports each finished fsync, so that a long task with several fsyncs is not mistaken for a hung disk. Immutable.
  *
- * @param moved called by the thread that has waited for the fsync
+ * @param moved the progress callback, which runs after each fsync on the thread that has waited for it
  */
 public record ProgressDisk(Disk disk, Runnable moved) implements ForwardingDisk {
 

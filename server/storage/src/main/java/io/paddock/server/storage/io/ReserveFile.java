@@ -65,7 +65,7 @@ public final class ReserveFile {
         return freeBytes() + bytes;
     }
 
-    /** Shrinks the file, as far as it can, until a write of that length fits. */
+    /** Shrinks the file until the disk has space for a write of that length, or until the file is empty. */
     public void releaseFor(long writeBytes) {
         long missing = bytes == 0 ? 0 : writeBytes + SLACK_BYTES - freeBytes();
         if (missing > 0) {
