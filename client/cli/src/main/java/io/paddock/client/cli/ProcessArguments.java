@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Recovers the arguments as the user typed them. Java decodes arguments in the locale's charset. In the locale of cron
- * jobs and small containers, each non-ASCII byte becomes a replacement character, which a command would store as the
- * user's text. Linux keeps the original bytes in {@code /proc/self/cmdline}.
+ * Recovers the arguments as the user typed them. Java decodes arguments in the locale's charset. Cron jobs and small containers often run
+ * in an ASCII locale, in which each non-ASCII byte becomes a replacement character. A command would then store that character instead of
+ * the user's text. Linux keeps the original bytes in {@code /proc/self/cmdline}.
  */
 final class ProcessArguments {
 
@@ -20,13 +20,13 @@ final class ProcessArguments {
     private ProcessArguments() {}
 
     /** Returns the original arguments, or null if Java has lost characters while decoding them and they cannot be recovered. */
-    static String[] asTyped(String[] read) {
-        boolean intact = Arrays.stream(read).noneMatch(argument -> argument.indexOf(REPLACEMENT_CHAR) >= 0);
+    static String[] asTyped(String[] decoded) {
+        boolean intact = Arrays.stream(decoded).noneMatch(argument -> argument.indexOf(REPLACEMENT_CHAR) >= 0);
         if (intact || "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"))) {
-            return read;
+            return decoded;
         }
         try {
-            return fromCommandLine(read, Files.readAllBytes(COMMAND_LINE));
+            return fromCommandLine(decoded, Files.readAllBytes(COMMAND_LINE));
         } catch (IOException unreadable) {
             return null;
         }
@@ -38,16 +38,16 @@ final class ProcessArguments {
      * @param commandLine all arguments of the process, each terminated by a zero byte. The program's arguments come last, unless Java has
      *     read them from an argument file.
      */
-    private static String[] fromCommandLine(String[] read, byte[] commandLine) throws IOException {
-        String[] words = new String(commandLine, StandardCharsets.ISO_8859_1).split("\0", -1);
-        int first = words.length - 1 - read.length;
+    private static String[] fromCommandLine(String[] decoded, byte[] commandLine) throws IOException {
+        String[] rawArguments = new String(commandLine, StandardCharsets.ISO_8859_1).split("\0", -1);
+        int first = rawArguments.length - 1 - decoded.length;
         if (first < 0) {
             return null;
         }
-        String[] typed = new String[read.length];
-        for (int i = 0; i < read.length; i++) {
-            byte[] bytes = words[first + i].getBytes(StandardCharsets.ISO_8859_1);
-            if (!new String(bytes, StandardCharsets.US_ASCII).equals(read[i])) {
+        String[] typed = new String[decoded.length];
+        for (int i = 0; i < decoded.length; i++) {
+            byte[] bytes = rawArguments[first + i].getBytes(StandardCharsets.ISO_8859_1);
+            if (!new String(bytes, StandardCharsets.US_ASCII).equals(decoded[i])) {
                 return null;
             }
             typed[i] = StandardCharsets.UTF_8

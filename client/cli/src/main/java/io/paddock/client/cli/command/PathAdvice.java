@@ -14,7 +14,7 @@ final class PathAdvice {
 
     private PathAdvice() {}
 
-    /** Returns null if there is no hint. */
+    /** Returns a hint for the failed command, or null if there is none. */
     static String hint(Invocation call, ClientException failure) {
         String path = failure.path();
         if (path == null || !path.startsWith("/")) {

@@ -37,10 +37,10 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
         if (file != null) {
             load(file, all);
         }
-        SaslLogin login = null;
+        SaslLogin credentials = null;
         String loginProblem = null;
         try {
-            login = SaslLogin.ofProperties(all).orElse(null);
+            credentials = SaslLogin.ofProperties(all).orElse(null);
         } catch (IllegalArgumentException e) {
             loginProblem = e.getMessage();
         }
@@ -50,7 +50,7 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
                                 all.getProperty("zookeeper.client.secure", "").strip())
                         ? Tls.ofProperties(all)
                         : null,
-                login,
+                credentials,
                 loginProblem);
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class RefusedChange {
 
-    private static final String UNKNOWN = "The leader's log says why.";
+    private static final String UNKNOWN_CAUSE = "The leader's log says why.";
 
     private static final Pattern MEMBER = Pattern.compile("(?:server\\.)?(\\d+)\\s*=\\s*(.+)");
     private static final Pattern ADDRESS =
@@ -32,17 +32,17 @@ public final class RefusedChange {
         try {
             return why(ensemble.getConfig().text(), change);
         } catch (ClientException unreadable) {
-            return UNKNOWN;
+            return UNKNOWN_CAUSE;
         }
     }
 
     static String why(String members, Reconfiguration change) {
-        Map<String, String> after = new TreeMap<>();
-        String bad = put(after, entries(change.members() == null ? members : change.members()));
-        entries(change.leaving()).forEach(after::remove);
-        bad = bad != null ? bad : put(after, entries(change.joining()));
-        if (bad != null) {
-            return "\"" + bad
+        Map<String, String> newMembers = new TreeMap<>();
+        String invalidLine = put(newMembers, entries(change.members() == null ? members : change.members()));
+        entries(change.leaving()).forEach(newMembers::remove);
+        invalidLine = invalidLine != null ? invalidLine : put(newMembers, entries(change.joining()));
+        if (invalidLine != null) {
+            return "\"" + invalidLine
                     + "\" is not a valid server line: expected server.<id>=<host>:<port>:<port>[:<role>];<client port>.";
         }
         if (change.members() == null && members.lines().anyMatch(line -> line.startsWith("group"))) {
@@ -53,8 +53,8 @@ public final class RefusedChange {
                 return "\"" + joining + "\" has no client port: add ;<port>.";
             }
         }
-        String shared = sharedAddress(after);
-        return shared != null ? shared : tooFewVoters(after);
+        String shared = sharedAddress(newMembers);
+        return shared != null ? shared : tooFewVoters(newMembers);
     }
 
     /** Adds the server lines to the map. Returns the first invalid line, or null if all lines are valid. */
@@ -91,7 +91,9 @@ public final class RefusedChange {
         if (voters == 0) {
             return "No voter would be left.";
         }
-        return voters == 1 ? "One voter would be left, which needs standaloneEnabled=false on all members." : UNKNOWN;
+        return voters == 1
+                ? "One voter would be left, which needs standaloneEnabled=false on all members."
+                : UNKNOWN_CAUSE;
     }
 
     /** Returns the quorum and election addresses of a server line, or an empty list if any address is malformed. */

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Recognizes the history entries that may hold a password. An entry may have several lines. */
+/** Recognizes the entries of the shell's command history that may contain a password. An entry may have several lines. */
 public record PasswordDetector(Predicate<String> isCommand) {
 
-    /** SHA-1, SHA-256 or SHA-512 in Base64. */
+    /** Matches a SHA-1, SHA-256 or SHA-512 hash in Base64. */
     private static final String HASH = "([a-z0-9+/]{27}=|[a-z0-9+/]{43}=|[a-z0-9+/]{86}==)";
 
     /**
@@ -21,17 +21,23 @@ public record PasswordDetector(Predicate<String> isCommand) {
         return CREDENTIALS.matcher(entry).find();
     }
 
-    /** Also checks each line inside quotes, because the user may not have noticed that a quote was open. */
+    /**
+     * Returns whether the entry may contain a password. Each line is checked separately, even inside quotes, because the user may have
+     * typed a command without noticing that a quote was still open.
+     */
     public boolean mayHoldPassword(String entry) {
         return hasCredentials(entry) || entry.lines().anyMatch(this::isUnrecognized);
     }
 
-    /** A line without a command may be a mistyped {@code addauth} or a bare password, unless its first argument is a path. */
+    /**
+     * Returns true if the line does not start with a known command. Such a line may be a mistyped {@code addauth} or a bare password. A
+     * line whose first argument is a path is considered harmless.
+     */
     private boolean isUnrecognized(String line) {
-        List<String> words = Words.of(line);
-        if (words.isEmpty() || line.startsWith("#") || isCommand.test(words.get(0))) {
+        List<String> tokens = Words.of(line);
+        if (tokens.isEmpty() || line.startsWith("#") || isCommand.test(tokens.get(0))) {
             return false;
         }
-        return words.size() < 2 || !words.get(1).startsWith("/");
+        return tokens.size() < 2 || !tokens.get(1).startsWith("/");
     }
 }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A command as the user types it at the prompt (specification, cli 4). Unlike {@link Words}, which parses scripts, this parser never drops
- * text.
+ * A command as the user types it at the prompt (specification, cli 4). It consists of shell words, which are separated by whitespace and
+ * may be quoted. Scripts are parsed by {@link Words} instead, which may drop malformed text. This parser never drops text.
  *
  * @param text the command as typed; it may span several lines inside quotes
  * @param words the command name and its arguments; empty for a comment
@@ -51,7 +51,7 @@ public record TypedCommand(String text, List<TypedWord> words) {
         return words.stream().map(TypedWord::value).toList();
     }
 
-    /** Whether a quote is open, so that the command continues on the next line. */
+    /** Returns whether a closing quote is missing, in which case the command continues on the next line. */
     public boolean isOpen() {
         return words.stream().anyMatch(word -> word.state() == TypedWord.State.OPEN);
     }

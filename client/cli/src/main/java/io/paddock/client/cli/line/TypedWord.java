@@ -1,7 +1,7 @@
 package io.paddock.client.cli.line;
 
 /**
- * One word of a {@link TypedCommand}.
+ * One shell word of a {@link TypedCommand}: the command name or an argument.
  *
  * @param raw the word as it was typed
  * @param value the word without its quotes and escapes

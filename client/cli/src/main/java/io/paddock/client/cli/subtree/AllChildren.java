@@ -8,10 +8,12 @@ import io.paddock.client.compound.RequestWindow;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects all pages of a znode's children, for the commands that sort them by name. */
+/**
+ * Collects the names of all children of a znode, for the commands that sort them by name. The server may return the names in several pages.
+ */
 public final class AllChildren {
 
-    /** The heap size of a name in a list, excluding its characters. */
+    /** The estimated heap size of a name in a list, excluding its characters. */
     private static final int NAME_OVERHEAD_BYTES = 56;
 
     private AllChildren() {}
@@ -23,7 +25,10 @@ public final class AllChildren {
         }
     }
 
-    /** Returns the children of a znode, using the request window of a larger operation. {@code children} is their approximate number. */
+    /**
+     * Returns the children of a znode, as part of a larger operation whose {@link RequestWindow} limits the requests in flight.
+     * {@code children} is the approximate number of children.
+     */
     static Children of(Client client, RequestWindow window, String path, int children)
             throws CommandFailure, InterruptedException {
         long bytesLeft = Runtime.getRuntime().maxMemory() / 2;
@@ -42,7 +47,8 @@ public final class AllChildren {
                         "Raise ZK_CLIENT_HEAP (in MB). deleteall and du -n work with any number of children.");
             }
         }
-        // A child that is deleted and created again can be on two pages. On a sorted stream, distinct needs no set.
+        // A child that is deleted and created again can appear on two pages. Sorting first lets distinct() remove the
+        // duplicates without building a set.
         return new Children(names.stream().sorted().distinct().toList(), page.stat());
     }
 }

@@ -8,10 +8,10 @@ import java.util.Map;
 /** Reads the stats of a znode's children in one request, if the server supports that and the number of children makes it worthwhile. */
 public final class ChildStats {
 
-    /** For fewer children, the additional round trip costs more than the pipelined reads that it saves. */
+    /** With fewer children, it is faster to read each child with pipelined requests than to spend a round trip on this request. */
     private static final int CHILDREN_MIN = 16;
 
-    /** More children would use much of the shell's heap, and the response would delay the server's other clients. */
+    /** Reading more children at once would use much of the shell's heap, and the response would delay the server's other clients. */
     private static final int CHILDREN_MAX = 50_000;
 
     private ChildStats() {}

@@ -20,7 +20,9 @@ public final class DeleteAllCommand implements Command {
 
     private static final int BATCH = 1000;
 
-    /** With {@code -b}, a transaction is split early only if it would exceed the default {@code jute.maxbuffer}. */
+    /**
+     * The size limit of a transaction if the user sets the batch size with {@code -b}. It is just below the default {@code jute.maxbuffer}.
+     */
     private static final int EXPLICIT_BATCH_BYTES = 1_048_000;
 
     private static final CommandSpec SPEC = CommandSpec.of(
@@ -38,7 +40,7 @@ public final class DeleteAllCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         int batch = batch(in.value("b"));
         String path = in.path();
-        // The library does not report a missing znode as an error.
+        // SubtreeDelete does not report a missing znode as an error, so check for it here.
         if (in.blocking().exists(path).isEmpty()) {
             throw RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.GET_CHILDREN2, path);
         }

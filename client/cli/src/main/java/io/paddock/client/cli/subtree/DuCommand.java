@@ -95,7 +95,7 @@ public final class DuCommand implements Command {
         lastFirst.stream().sorted(order).forEach(output::show);
     }
 
-    /** A parent comes directly before its subtree, and siblings are ordered by name. */
+    /** Compares paths in tree order: a parent comes directly before its subtree, and siblings are ordered by name. */
     private static int comparePaths(String one, String other) {
         for (int i = 0; i < Math.min(one.length(), other.length()); i++) {
             char a = one.charAt(i);

@@ -10,7 +10,8 @@ import java.io.Reader;
 import java.io.StringReader;
 
 /**
- * Reads an export as a sequence of JSON objects, each on one line or on several. Every error names its line.
+ * Reads a file that the {@code export} command has written. The file is a sequence of JSON objects, and each object may span several lines.
+ * Every error message includes the line number.
  *
  * <p>Owned by the reading thread.
  */
@@ -33,7 +34,7 @@ final class ExportReader implements AutoCloseable {
         }
     }
 
-    /** Reads the header. Takes ownership of the stream. */
+    /** Opens an export and reads its header. The reader takes ownership of the stream. */
     static ExportReader open(InputStream in) throws IOException {
         LineFile lines = LineFile.open(in);
         try {
@@ -48,7 +49,7 @@ final class ExportReader implements AutoCloseable {
         return header;
     }
 
-    /** Returns null at the end of the file. */
+    /** Returns the next znode, or null at the end of the file. */
     ExportedNode next() throws IOException {
         try {
             firstLine = 0;
@@ -72,8 +73,8 @@ final class ExportReader implements AutoCloseable {
         if (e instanceof JsonEOFException) {
             problem = "the file ends inside a JSON object; it may be truncated";
         } else if (e instanceof JsonProcessingException syntax) {
-            // Remove the parser's locations, which skip blank lines, and its hints about features that the user cannot
-            // enable.
+            // Remove the parser's own line numbers, which do not count blank lines. Also remove its hints about parser
+            // features, which the user cannot enable.
             problem = "invalid JSON: "
                     + syntax.getOriginalMessage()
                             .replaceFirst(

@@ -8,8 +8,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Checks a whole export before the import writes anything: every znode is valid, and no child comes before a parent that has to be
- * created. A parent may be missing from the file, because the server may have it.
+ * Checks a whole export file before the import writes anything. Every znode must be valid. A parent that the import has to create must come
+ * before its children in the file. A parent may be missing from the file, because it may already exist on the server.
  *
  * <p>The check remembers a hash of each path. If the hashes do not fit into the heap, it partitions them and reads the file once for each
  * partition. The ordering rule can be checked for each path separately, so a pass can ignore the paths of the other partitions.

@@ -15,7 +15,7 @@ import java.util.UUID;
 
 /**
  * The input file of an import, which is read more than once. It stays open, so the import is not affected if an editor replaces the file
- * after the check. A pipe is first copied to a temporary file that only its owner can read.
+ * after {@link ImportCheck} has validated it. If the input is a pipe, it is first copied to a temporary file that only its owner can read.
  *
  * <p>Owned by the importing thread.
  */

@@ -25,29 +25,32 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Raises the sequence counters and data versions of imported znodes to the values in the file. In a dry run, it predicts where that will
- * fail. A znode's numbers are raised after its children are created, because each create advances the counter, and the server deletes an
- * empty container whose counter is above 0.
+ * Raises the sequence counters and data versions of imported znodes to the values in the export file. This class calls these two values the
+ * znode's <i>numbers</i>. The sequence counter determines the suffix of the next sequential child. In a dry run, the class only predicts
+ * which numbers cannot be raised.
+ *
+ * <p>A znode's numbers are raised only after its children have been created, for two reasons. Each create advances the counter. Also, the
+ * server deletes an empty container znode whose counter is above 0.
  *
  * <p>Owned by the importing thread.
  */
 final class ImportedNumbers {
 
-    private static final int NOTES_MAX = 10_000;
+    private static final int TARGETS_MAX = 10_000;
     private static final int ATTEMPTS = 5;
-    private static final int STEP_PERMISSIONS = Acl.CREATE | Acl.DELETE;
+    private static final int SEQUENCE_PERMISSIONS = Acl.CREATE | Acl.DELETE;
     private static final String UNSUPPORTED = "the server or its leader runs ZooKeeper or an earlier release";
 
     /** A znode's target sequence counter and data version. Only a dry run uses {@code current} and {@code permissions}. */
-    private record Note(Numbers wanted, Numbers current, int permissions) {}
+    private record Target(Numbers wanted, Numbers current, int permissions) {}
 
     /**
-     * An attempt to raise one znode's numbers. {@code sequenceProblem} and {@code versionProblem} are empty if the number is now high
-     * enough.
+     * An attempt to raise one znode's numbers. {@code sequenceProblem} and {@code versionProblem} complete with the reason for a failure,
+     * or with an empty result if the number is now high enough.
      */
     private record Attempt(
             String path,
-            Note note,
+            Target target,
             CompletableFuture<Numbers> before,
             CompletableFuture<Optional<String>> sequenceProblem,
             CompletableFuture<Optional<String>> versionProblem) {}
@@ -56,11 +59,11 @@ final class ImportedNumbers {
     private final RequestWindow window;
     private final SequenceCounters counters;
     private final ImportCounts counts;
-    private final boolean dry;
+    private final boolean dryRun;
     private final Consumer<String> warnings;
-    private final Map<String, Note> notes = new LinkedHashMap<>();
+    private final Map<String, Target> targets = new LinkedHashMap<>();
 
-    // Null until needed.
+    // Whether the server supports raising the numbers, and this client's identities. Both are null until first needed.
     private Boolean supported;
     private List<AuthId> identities;
 
@@ -69,13 +72,13 @@ final class ImportedNumbers {
             RequestWindow window,
             SequenceCounters counters,
             ImportCounts counts,
-            boolean dry,
+            boolean dryRun,
             Consumer<String> warnings) {
         this.client = client;
         this.window = window;
         this.counters = counters;
         this.counts = counts;
-        this.dry = dry;
+        this.dryRun = dryRun;
         this.warnings = warnings;
     }
 
@@ -91,11 +94,11 @@ final class ImportedNumbers {
             if (supported == null) {
                 supported = orIfRefused(Extensions.of(client).tryRaiseVersions(path, 0, 0), true);
             }
-            notes.put(path, new Note(wanted, current, dry ? permissions(path, acl) : Acl.ALL));
+            targets.put(path, new Target(wanted, current, dryRun ? permissions(path, acl) : Acl.ALL));
         }
     }
 
-    /** Records the parent of the export's root, because the parent may have been deleted and created again. */
+    /** Records the parent of the export's root. That parent may have been deleted and created again, which resets its sequence counter. */
     void noteParentOf(String root, int nextSequence) throws InterruptedException {
         Optional<Stat> stat = orIfRefused(client.exists(Step.parentOf(root)), Optional.empty());
         if (stat.isPresent()) {
@@ -104,21 +107,21 @@ final class ImportedNumbers {
     }
 
     boolean isFull() {
-        return notes.size() >= NOTES_MAX;
+        return targets.size() >= TARGETS_MAX;
     }
 
     /** Raises the numbers of the znodes whose children have all been imported. The other znodes remain for a later call. */
     void raiseAll(Predicate<String> isFinished) throws InterruptedException {
         List<Attempt> attempts = new ArrayList<>();
-        for (String path : notes.keySet().stream().filter(isFinished).toList()) {
-            Note note = notes.remove(path);
-            CompletableFuture<Numbers> before = currentNumbers(path, note);
+        for (String path : targets.keySet().stream().filter(isFinished).toList()) {
+            Target target = targets.remove(path);
+            CompletableFuture<Numbers> before = currentNumbers(path, target);
             attempts.add(new Attempt(
                     path,
-                    note,
+                    target,
                     before,
-                    before.thenCompose(now -> raiseSequence(path, note, now.nextSequence())),
-                    before.thenCompose(now -> raiseVersion(path, note, now.dataVersion(), ATTEMPTS))));
+                    before.thenCompose(now -> raiseSequence(path, target, now.nextSequence())),
+                    before.thenCompose(now -> raiseVersion(path, target, now.dataVersion(), ATTEMPTS))));
         }
         for (Attempt attempt : attempts) {
             finishSequence(attempt);
@@ -126,31 +129,34 @@ final class ImportedNumbers {
         }
     }
 
-    private CompletableFuture<Numbers> currentNumbers(String path, Note note) {
-        if (dry) {
+    private CompletableFuture<Numbers> currentNumbers(String path, Target target) {
+        if (dryRun) {
             return completedFuture(new Numbers(
-                    note.current.nextSequence() + counters.plannedCreatesBelow(path), note.current.dataVersion()));
+                    target.current.nextSequence() + counters.plannedCreatesBelow(path), target.current.dataVersion()));
         }
         // A missing znode counts as done, because the import has already reported why it is missing.
-        return window.stat(path).thenApply(found -> found.map(Numbers::of).orElse(note.wanted));
+        return window.stat(path).thenApply(found -> found.map(Numbers::of).orElse(target.wanted));
     }
 
-    /** If the server does not support the request or refuses it, {@link SequenceCounters} may advance the counter with ordinary writes. */
+    /**
+     * Waits for the attempt to raise the sequence counter. If the server does not support the request or refuses it,
+     * {@link SequenceCounters} may advance the counter with ordinary writes instead.
+     */
     private void finishSequence(Attempt attempt) throws InterruptedException {
-        int wanted = attempt.note.wanted.nextSequence();
+        int wanted = attempt.target.wanted.nextSequence();
         Optional<String> problem = await(attempt.sequenceProblem);
-        Optional<String> denial = denial(attempt.note, STEP_PERMISSIONS);
+        Optional<String> denial = denial(attempt.target, SEQUENCE_PERMISSIONS);
         if (problem.isPresent() && denial.isPresent()) {
             warnings.accept(SequenceCounters.tooLow(attempt.path, wanted, denial.get()));
         } else if (problem.isPresent()) {
             counters.onNotRaised(attempt.path, wanted, problem.get());
-        } else if (dry) {
+        } else if (dryRun) {
             counters.onPlannedRaise(attempt.path, wanted);
         }
     }
 
     private void finishVersion(Attempt attempt) throws InterruptedException {
-        int wanted = attempt.note.wanted.dataVersion();
+        int wanted = attempt.target.wanted.dataVersion();
         Optional<String> problem = await(attempt.versionProblem);
         if (problem.isPresent()) {
             warnings.accept("The data version of " + attempt.path + " may stay below " + wanted
@@ -168,29 +174,33 @@ final class ImportedNumbers {
         }
     }
 
-    private CompletableFuture<Optional<String>> raiseSequence(String path, Note note, int current) {
-        int wanted = note.wanted.nextSequence();
+    private CompletableFuture<Optional<String>> raiseSequence(String path, Target target, int current) {
+        int wanted = target.wanted.nextSequence();
         return isAbove(wanted, current)
-                ? raise(path, note, wanted, 0, STEP_PERMISSIONS)
+                ? raise(path, target, wanted, 0, SEQUENCE_PERMISSIONS)
                 : completedFuture(Optional.empty());
     }
 
-    /** Retries after {@code BAD_VERSION}, because the leader refuses the request while another client's write to the znode is uncommitted. */
-    private CompletableFuture<Optional<String>> raiseVersion(String path, Note note, int current, int attempts) {
-        if (!isAbove(note.wanted.dataVersion(), current)) {
+    /**
+     * Raises the data version. Retries after {@code BAD_VERSION}, because the leader refuses the request while another client's write to
+     * the znode is uncommitted.
+     */
+    private CompletableFuture<Optional<String>> raiseVersion(String path, Target target, int current, int attempts) {
+        if (!isAbove(target.wanted.dataVersion(), current)) {
             return completedFuture(Optional.empty());
         }
-        return raise(path, note, 0, note.wanted.dataVersion(), Acl.WRITE)
+        return raise(path, target, 0, target.wanted.dataVersion(), Acl.WRITE)
                 .exceptionallyCompose(failure -> attempts > 1 && Retry.is(failure, ErrorCode.BAD_VERSION)
-                        ? raiseVersion(path, note, current, attempts - 1)
+                        ? raiseVersion(path, target, current, attempts - 1)
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private CompletableFuture<Optional<String>> raise(String path, Note note, int sequence, int version, int needed) {
+    private CompletableFuture<Optional<String>> raise(
+            String path, Target target, int sequence, int version, int needed) {
         if (isAbove(sequence, NUMBER_MAX) || isAbove(version, NUMBER_MAX)) {
             return completedFuture(Optional.of("the number has overflowed, or is above the limit of " + NUMBER_MAX));
-        } else if (!supported || dry) {
-            return completedFuture(supported ? denial(note, needed | Acl.ADMIN) : Optional.of(UNSUPPORTED));
+        } else if (!supported || dryRun) {
+            return completedFuture(supported ? denial(target, needed | Acl.ADMIN) : Optional.of(UNSUPPORTED));
         }
         return window.send(
                         RequestWindow.bytesOf(path, 0),
@@ -198,19 +208,20 @@ final class ImportedNumbers {
                 .thenApply(done -> done ? Optional.empty() : Optional.of(UNSUPPORTED));
     }
 
-    private static Optional<String> denial(Note note, int needed) {
-        return (note.permissions & needed) == needed
+    private static Optional<String> denial(Target target, int needed) {
+        return (target.permissions & needed) == needed
                 ? Optional.empty()
                 : Optional.of("its ACL may deny the change; authenticate as a user with all permissions");
     }
 
     /**
-     * Estimates the permissions that an ACL grants to this client. Only the server can match address ranges and the rules of custom
-     * schemes.
+     * Estimates the permissions that an ACL grants to this client. The result is only an estimate, because only the server can match
+     * address ranges and the rules of custom schemes.
      */
     private int permissions(String path, List<Acl> acl) throws InterruptedException {
         if (identities == null) {
-            // ZooKeeper before 3.7 closes the connection on whoAmI. If the identities are unknown, every entry matches.
+            // ZooKeeper before 3.7 closes the connection on whoAmI. If the identities are unknown, every ACL entry is
+            // assumed to match.
             identities = supported ? orIfRefused(client.whoAmI(), List.of()) : List.of();
         }
         int granted = identities.stream().anyMatch(own -> own.scheme().equals("super")) ? Acl.ALL : 0;

@@ -30,7 +30,10 @@ final class JsonFields {
     private final Map<String, Integer> skippedLines = new LinkedHashMap<>();
     private String name;
 
-    /** A misspelled field name. It is detected only after the parser has left the field's line, so the exception carries the line number. */
+    /**
+     * Reports a misspelled field name. The error is detected only after the parser has left the field's line, so the exception carries the
+     * line number.
+     */
     static final class Misspelling extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -155,7 +158,10 @@ final class JsonFields {
         }
     }
 
-    /** Allows one missing, extra or swapped letter. A replaced letter is not allowed, because it often makes another word, such as "date". */
+    /**
+     * Returns whether the name differs from the field's name by at most one missing letter, one extra letter or one swap of adjacent
+     * letters. A replaced letter does not count, because it often gives a different valid name, such as "date" instead of "data".
+     */
     private static boolean resembles(String name, String field) {
         int same = Arrays.mismatch(name.toCharArray(), field.toCharArray());
         if (same < 0) {

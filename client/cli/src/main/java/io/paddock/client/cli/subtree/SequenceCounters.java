@@ -27,25 +27,28 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Advances sequence counters in a way that works on any server. Each step creates and deletes a child in a transaction. The whole import
- * has one budget of steps.
+ * Advances the sequence counters of imported znodes with ordinary writes, which work on any server. A znode's sequence counter determines
+ * the suffix of its next sequential child. One <i>step</i> creates and deletes a temporary child in a transaction, which advances the
+ * counter by 1. The whole import has a limited budget of steps.
  *
- * <p>The budget is spent first on counters that are below the number of an imported child. A sequential create that reaches such a name
- * fails forever, because a failed create does not advance the counter. The rest is spent on the counters from the file that the server did
- * not raise. In both groups the smallest gaps come first, and a gap is closed completely or not at all. The console's {@code sequence.js}
- * has the same rules.
+ * <p>The budget is spent first on counters that are not yet past the suffix of an imported child. When such a counter reaches that suffix,
+ * the sequential create fails because the name exists. It then fails forever, because a failed create does not advance the counter.
+ *
+ * <p>The rest of the budget is spent on counters that {@link ImportedNumbers} could not raise to the value in the export file. In both
+ * groups, the counters that need the fewest steps come first. A counter is advanced all the way to its target or not at all. The web
+ * console's {@code sequence.js} follows the same rules.
  *
  * <p>Owned by the importing thread.
  */
 final class SequenceCounters {
 
-    /** Names count as sequential only as long as the gaps between their numbers add up to at most this value. */
+    /** Imported names are treated as sequential only while the gaps between their numeric suffixes add up to at most this value. */
     private static final int GAP_MAX = 1_000_000;
 
     private static final int DIGITS = 10;
 
-    /** Numbers of this size or larger are usually Unix timestamps, and cause no warning. */
-    private static final int TIMES_MIN = 1_000_000_000;
+    /** Suffixes of this value or higher are usually Unix timestamps, and cause no warning. */
+    private static final int TIMESTAMP_MIN = 1_000_000_000;
 
     private static final int PARENTS_MAX = 10_000;
     private static final int TRANSACTION_BYTES = 256 << 10;
@@ -54,15 +57,20 @@ final class SequenceCounters {
     private static final class Counter {
         final String path;
 
-        /** The children's numbers, grouped into ranges of {@link #GAP_MAX}. A counter advances past a whole range or does not enter it. */
+        /**
+         * The children's numeric suffixes, grouped into ranges of width {@link #GAP_MAX}. The counter is advanced either past all suffixes
+         * of a range or past none of them.
+         */
         final SortedMap<Integer, IntSummaryStatistics> ranges = new TreeMap<>();
 
         long value;
-        long pastNames;
+        /** The value that the counter must reach to be above the suffixes of all imported sequential children. */
+        long aboveChildSuffixes;
 
-        /** The counter in the file, and why the server did not raise it to that value; 0 and null if it needs no steps. */
+        /** The counter's value in the export file; 0 unless the server has failed to raise the counter to that value. */
         long wanted;
 
+        /** Why the server did not raise the counter to {@link #wanted}, or null. */
         String whyNotRaised;
 
         /** Why the server refused a step, or null. */
@@ -83,19 +91,22 @@ final class SequenceCounters {
     private final RequestWindow window;
     private final ImportCounts counts;
     private final long budget;
-    private final boolean dry;
+    private final boolean dryRun;
     private final String scratchName = "import-" + UUID.randomUUID().toString().substring(0, 8);
     private final Map<String, Counter> counters = new LinkedHashMap<>();
 
-    SequenceCounters(Client client, RequestWindow window, ImportCounts counts, long budget, boolean dry) {
+    SequenceCounters(Client client, RequestWindow window, ImportCounts counts, long budget, boolean dryRun) {
         this.client = client;
         this.window = window;
         this.counts = counts;
         this.budget = budget;
-        this.dry = dry;
+        this.dryRun = dryRun;
     }
 
-    /** Records an imported znode. Every parent gets an entry, so that {@link #isFull} has the same result in a dry run. */
+    /**
+     * Records an imported znode. The znode's parent always gets an entry, so that {@link #isFull} gives the same result in a dry run as in
+     * a real import.
+     */
     void note(String path) {
         Counter parent = counterOf(Step.parentOf(path));
         String digits = path.substring(Math.max(0, path.length() - DIGITS));
@@ -145,8 +156,8 @@ final class SequenceCounters {
     void advanceAll(Predicate<String> isFinished, Consumer<String> warnings, Consumer<String> nameWarnings)
             throws InterruptedException {
         List<Counter> due = readFinished(isFinished);
-        due.forEach(counter -> findLastName(counter, nameWarnings));
-        advance(due, counter -> counter.pastNames);
+        due.forEach(counter -> findHighestSuffix(counter, nameWarnings));
+        advance(due, counter -> counter.aboveChildSuffixes);
         advance(due, counter -> counter.wanted);
         for (Counter counter : due) {
             if (counter.value < counter.wanted) {
@@ -154,13 +165,13 @@ final class SequenceCounters {
                         ? counter.refusal
                         : counter.whyNotRaised + overBudget(counter, counter.wanted);
                 warnings.accept(tooLow(counter.path, (int) counter.wanted, why));
-            } else if (counter.value < counter.pastNames) {
+            } else if (counter.value < counter.aboveChildSuffixes) {
                 String problem = "create -s below " + counter.path
                         + " may fail, because its sequence counter cannot be advanced";
                 if (counter.refusal != null) {
                     nameWarnings.accept(problem + ": " + counter.refusal);
                 } else {
-                    warnings.accept(problem + overBudget(counter, counter.pastNames));
+                    warnings.accept(problem + overBudget(counter, counter.aboveChildSuffixes));
                 }
             }
         }
@@ -175,7 +186,10 @@ final class SequenceCounters {
                 + " are left; --counter-steps allows more.";
     }
 
-    /** Removes the finished counters, and returns those that may need steps, with their values. */
+    /**
+     * Removes the counters of the znodes whose children have all been imported. Returns the removed counters that may need steps, after
+     * reading their current values from the server.
+     */
     private List<Counter> readFinished(Predicate<String> isFinished) throws InterruptedException {
         Map<Counter, CompletableFuture<Optional<Stat>>> stats = new LinkedHashMap<>();
         for (Counter counter : counters.values()) {
@@ -188,7 +202,7 @@ final class SequenceCounters {
         for (Counter counter : stats.keySet()) {
             try {
                 Optional<Stat> stat = client.blocking().await(stats.get(counter));
-                if (stat.isEmpty() && !dry) {
+                if (stat.isEmpty() && !dryRun) {
                     continue; // The import has reported why the znode is missing.
                 }
                 long stored = Integer.toUnsignedLong(
@@ -202,18 +216,18 @@ final class SequenceCounters {
         return due;
     }
 
-    private void findLastName(Counter counter, Consumer<String> warnings) {
-        counter.pastNames = counter.value;
+    private void findHighestSuffix(Counter counter, Consumer<String> warnings) {
+        counter.aboveChildSuffixes = counter.value;
         long names = 0;
         for (IntSummaryStatistics range : counter.ranges.values()) {
             if (counter.refusal == null && range.getMin() - counter.value - names > GAP_MAX) {
-                // A number far above the counter in the file is not a sequence number. It may be a hash.
-                if (range.getMin() < TIMES_MIN && counts.lacksNumbers) {
-                    warnings.accept(tooFar(counter.path, counter.pastNames, range.getMin()));
+                // A suffix far above the counter's value is not a sequence number. It may be a hash.
+                if (range.getMin() < TIMESTAMP_MIN && counts.lacksNumbers) {
+                    warnings.accept(tooFar(counter.path, counter.aboveChildSuffixes, range.getMin()));
                 }
                 return;
             }
-            counter.pastNames = Math.max(counter.pastNames, range.getMax() + 1L);
+            counter.aboveChildSuffixes = Math.max(counter.aboveChildSuffixes, range.getMax() + 1L);
             names += range.getCount();
         }
     }
@@ -245,7 +259,7 @@ final class SequenceCounters {
                 }
             }
             counts.counterSteps += steps;
-            if (dry) {
+            if (dryRun) {
                 counter.value = target;
             } else {
                 Steps<Void> done = new Steps<>(client);

@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * The shell's {@code import}, for use by a program that produces the export itself.
+ * Runs the shell's {@code import} command for a program that produces the export itself instead of reading it from a file.
  *
  * @param output receives progress and the reasons for refused znodes
  * @param root the destination path of the export's root
@@ -16,7 +16,7 @@ import java.util.List;
 public record SubtreeImport(
         Client client, Output output, String root, boolean overwrite, boolean dryRun, long counterSteps) {
 
-    /** The default for {@code counterSteps}. That many steps write roughly 125 MB of transaction log. */
+    /** The default for {@code counterSteps}. That many create/delete pairs write roughly 125 MB of transaction log. */
     public static final long COUNTER_STEPS = 1_000_000;
 
     /** Writes an export. It may close the stream. */
@@ -34,7 +34,7 @@ public record SubtreeImport(
      *
      * @param numberWarnings the number of warnings about sequence counters and data versions that may remain too low
      * @param lacksNumbers true if the export has no sequence counters and data versions
-     * @param numberNotes lines for the user that report the raised versions and the counter steps
+     * @param numberNotes messages for the user about the raised data versions and the advanced sequence counters
      * @param replaceable true if overwriting would let at least one refused znode be imported
      * @param denied true if at least one znode was refused for a missing permission
      */

@@ -9,7 +9,10 @@ import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 
-/** Tells JLine which word to complete, and whether Enter ends the command. */
+/**
+ * Parses the input line for JLine. The parser finds the argument that tab completion should complete, and decides whether Enter submits the
+ * command or continues it on the next line.
+ */
 final class LineParser implements Parser {
 
     private final boolean interactive;
@@ -36,7 +39,7 @@ final class LineParser implements Parser {
             raw = "";
             words.add("");
         }
-        return new Typed(line, cursor, words, raw, interactive);
+        return new ParsedInput(line, cursor, words, raw, interactive);
     }
 
     private static int length(String text) {
@@ -49,7 +52,7 @@ final class LineParser implements Parser {
     }
 
     /** @param raw the last word as it was typed */
-    private record Typed(String line, int cursor, List<String> words, String raw, boolean interactive)
+    private record ParsedInput(String line, int cursor, List<String> words, String raw, boolean interactive)
             implements CompletingParsedLine {
 
         @Override

@@ -38,10 +38,11 @@ final class PasswordFreeHistory extends DefaultHistory {
     }
 
     /**
-     * Removes the entries that this class would not have saved. It overwrites the file in place, because a replacement would leave
-     * the passwords under the file's other hard links, and fails in a read-only directory or for a file mounted into a container.
+     * Removes the entries that may contain a password from an existing history file. The file is overwritten in place instead of being
+     * replaced by a new file. Replacing it would leave the passwords readable through other hard links. It would also fail in a read-only
+     * directory, or if the file is mounted into a container.
      *
-     * @param exclusive false if other programs may share the file; unrecognized lines are then kept
+     * @param exclusive false if other programs may share the file; lines that do not start with a known command are then kept
      */
     void clean(Path file, boolean exclusive) throws IOException {
         if (!Files.isRegularFile(file)) {
@@ -55,7 +56,7 @@ final class PasswordFreeHistory extends DefaultHistory {
             channel.lock(); // Another shell may be starting. Closing the channel releases the lock.
             byte[] old = Channels.newInputStream(channel).readAllBytes();
             byte[] kept = withoutPasswords(old, exclusive);
-            // With the padding, a kill before the truncation leaves only empty lines and no partial entry.
+            // Pad with newlines, so that a crash before the truncation leaves empty lines instead of a partial entry.
             byte[] padded = Arrays.copyOf(kept, old.length);
             Arrays.fill(padded, kept.length, padded.length, (byte) '\n');
             ByteBuffer bytes = ByteBuffer.wrap(padded);
@@ -67,7 +68,10 @@ final class PasswordFreeHistory extends DefaultHistory {
         }
     }
 
-    /** The file has one entry per line. ISO 8859-1 preserves the bytes of the other entries, whatever their encoding. */
+    /**
+     * Returns the file's content without the entries that may contain a password. The file has one entry per line. Decoding it as ISO
+     * 8859-1 preserves the bytes of the remaining entries, whatever their encoding.
+     */
     private byte[] withoutPasswords(byte[] content, boolean exclusive) {
         Predicate<String> remove = exclusive ? detector::mayHoldPassword : PasswordDetector::hasCredentials;
         return Arrays.stream(new String(content, ISO_8859_1).split("(?<=\n)"))
