@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Reads all children of a znode, however many responses that takes. */
+/** Reads all children of a znode, using as many requests as necessary. */
 public final class ChildReads {
 
-    private static final int ROUND_CHILDREN = 512;
+    private static final int READS_PER_ROUND = 512;
 
     private ChildReads() {}
 
@@ -52,9 +52,9 @@ public final class ChildReads {
         Steps<Map<String, NodeData>> result = new Steps<>(client);
         RequestWindow window = new RequestWindow(client);
         result.whenComplete((children, failure) -> window.close());
-        result.after(Extensions.of(client).tryReadChildren(path, true), atOnce -> {
-            if (atOnce.isPresent()) {
-                result.complete(atOnce.get());
+        result.after(Extensions.of(client).tryReadChildren(path, true), bulkResult -> {
+            if (bulkResult.isPresent()) {
+                result.complete(bulkResult.get());
             } else {
                 result.after(
                         names(client, window, path, 0),
@@ -75,7 +75,7 @@ public final class ChildReads {
             return;
         }
         Map<String, CompletableFuture<NodeData>> reads = new LinkedHashMap<>();
-        while (names.hasNext() && reads.size() < ROUND_CHILDREN) {
+        while (names.hasNext() && reads.size() < READS_PER_ROUND) {
             String name = names.next();
             reads.put(name, readChild(window, Paths.join(path, name)));
         }
@@ -85,7 +85,7 @@ public final class ChildReads {
         });
     }
 
-    /** Completes with null if the child is gone. */
+    /** Reads one child. Completes with null if the child no longer exists. */
     private static CompletableFuture<NodeData> readChild(RequestWindow window, String path) {
         return window.stat(path)
                 .thenCompose(stat ->

@@ -5,7 +5,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A future that is completed in a callback of its client. Waiting for it in such a callback throws instead of deadlocking. */
+/**
+ * A future that is completed by a callback of a client. If another callback of the same client waits for the future, the wait throws an
+ * exception instead of deadlocking.
+ */
 public class ClientFuture<T> extends CompletableFuture<T> {
 
     private final Requests client;
@@ -16,7 +19,9 @@ public class ClientFuture<T> extends CompletableFuture<T> {
         this.client = client;
     }
 
-    /** Throws {@link IllegalStateException} in a callback of the client. A blocking method calls this before it sends anything. */
+    /**
+     * Throws {@link IllegalStateException} if called from a callback of the client. A blocking method calls this before it sends anything.
+     */
     public static void requireOutside(Requests client) {
         if (client.isCallbackThread()) {
             throw new IllegalStateException(
@@ -40,7 +45,7 @@ public class ClientFuture<T> extends CompletableFuture<T> {
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        requireDone();
+        rejectWaitInCallback();
         try {
             return super.get();
         } catch (InterruptedException e) {
@@ -50,7 +55,7 @@ public class ClientFuture<T> extends CompletableFuture<T> {
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        requireDone();
+        rejectWaitInCallback();
         try {
             return super.get(timeout, unit);
         } catch (InterruptedException e) {
@@ -60,7 +65,7 @@ public class ClientFuture<T> extends CompletableFuture<T> {
 
     @Override
     public T join() {
-        requireDone();
+        rejectWaitInCallback();
         return super.join();
     }
 
@@ -72,7 +77,7 @@ public class ClientFuture<T> extends CompletableFuture<T> {
         return super.get();
     }
 
-    private void requireDone() {
+    private void rejectWaitInCallback() {
         if (!isDone()) {
             requireOutside(client);
         }

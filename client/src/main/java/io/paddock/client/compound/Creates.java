@@ -11,8 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates a znode together with its missing parents. A protected create takes effect exactly once, even if responses are lost. If the
- * caller abandons a protected create, the caller never learns the znode's name, so this class deletes the znode.
+ * Creates a znode, optionally with its missing parents or as a protected znode.
+ *
+ * <p>As in Curator, the name of a protected znode starts with a unique prefix. After a lost response, the client searches for that prefix,
+ * so the create takes effect exactly once. If the caller abandons a protected create by cancelling or completing its future, the caller
+ * never learns the znode's name. This class therefore deletes the znode.
  */
 public final class Creates {
 
@@ -22,11 +25,11 @@ public final class Creates {
     private final NewNode request;
     private final Steps<Created> result;
 
-    /** Null if missing parents are not to be created. */
+    /** The mode for missing parents; null if they are not to be created. */
     private final CreateMode parentMode;
 
     /** The unique name prefix by which a protected znode can be found after a lost response; null for other znodes. */
-    private final String mark;
+    private final String uniquePrefix;
 
     /** The latest create request. Guarded by this, so that no create is sent after the search for an abandoned znode. */
     private CompletableFuture<Created> sent;
@@ -38,14 +41,14 @@ public final class Creates {
         this.client = client;
         this.result = new Steps<>(client);
         this.parentMode = node.parentMode().orElse(null);
-        this.mark = node.isProtected() ? "_c_" + UUID.randomUUID() + "-" : null; // As in Curator.
+        this.uniquePrefix = node.isProtected() ? "_c_" + UUID.randomUUID() + "-" : null; // As in Curator.
         int nameAt = node.path().lastIndexOf('/') + 1;
         this.request = node.plain()
                 .at(
-                        mark == null
+                        uniquePrefix == null
                                 ? node.path()
                                 : node.path().substring(0, nameAt)
-                                        + mark
+                                        + uniquePrefix
                                         + node.path().substring(nameAt));
     }
 
@@ -96,12 +99,12 @@ public final class Creates {
         }
         result.after(create, this::succeed, failure -> {
             boolean isRoot = request.path().equals("/") && !request.mode().isSequential();
-            if (mark != null && Retry.isLoss(failure)) {
+            if (uniquePrefix != null && Retry.isLoss(failure)) {
                 search(failure);
             } else if (parentMode != null && !isRoot && Retry.is(failure, ErrorCode.NO_NODE)) {
                 result.after(parents(client, request.path(), parentMode), created -> attempt(), this::fail);
             } else {
-                fail(mark != null && request.mode().isEphemeral() ? Retry.ofEphemeral(failure) : failure);
+                fail(uniquePrefix != null && request.mode().isEphemeral() ? Retry.ofEphemeral(failure) : failure);
             }
         });
     }
@@ -120,8 +123,8 @@ public final class Creates {
     private void cleanUpIfAbandoned() {
         result.cancelOnInterrupt();
         result.whenComplete((created, failure) -> {
-            Object own = outcome;
-            if (own != null && own.equals(failure == null ? created : failure)) {
+            Object ownOutcome = outcome;
+            if (ownOutcome != null && ownOutcome.equals(failure == null ? created : failure)) {
                 return;
             }
             synchronized (this) {
@@ -164,13 +167,16 @@ public final class Creates {
                                 : Retry.unsettled(lost, failure)));
     }
 
-    /** Looks for the protected znode. After the sync, a create from an earlier connection is either visible or will never be executed. */
+    /**
+     * Looks for the protected znode. It syncs first, because after a sync a create from an earlier connection is either visible or will
+     * never be executed.
+     */
     private CompletableFuture<Optional<Created>> find() {
         String parent = Paths.parent(request.path());
         return client.sync(parent)
                 .thenCompose(synced -> client.getChildren(parent))
                 .thenCompose(children -> children.names().stream()
-                        .filter(name -> name.startsWith(mark))
+                        .filter(name -> name.startsWith(uniquePrefix))
                         .findAny()
                         .map(name -> read(Paths.join(parent, name)))
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The operations of Paddock and of ClickHouse Keeper that replace many ordinary requests. A client sends them only to a server that
- * announces them. If the server does not announce an operation, or refuses the request for any reason, the caller falls back to ordinary
- * requests. Errors are therefore the same with every server.
+ * Protocol extensions of Paddock and ClickHouse Keeper, each of which replaces many ordinary requests. A client sends such a request only
+ * to a server that announces support for it. If the server does not support an operation, or refuses the request for any reason, the caller
+ * falls back to ordinary requests. The application therefore sees the same errors with every server.
  */
 public interface Extensions {
 
     Extensions NONE = new Extensions() {};
 
-    /** Returns the extensions of a client. Other implementations of {@code Client} have none. */
+    /** Returns the extensions of a client. Returns {@link #NONE} if the client does not implement this interface. */
     static Extensions of(Requests client) {
         return client instanceof Extensions extensions ? extensions : NONE;
     }
@@ -30,8 +30,9 @@ public interface Extensions {
     }
 
     /**
-     * Raises a znode's sequence counter and data version. The result is false if the server or its leader does not support the request.
-     * Unlike in the other methods, any other refusal fails the future.
+     * Raises a znode's data version and its counter for sequential children. The result is false if the server or its leader does not
+     * support the request. If the server refuses the request for another reason, the future fails, whereas the other methods of this
+     * interface never fail on a refusal.
      */
     default CompletableFuture<Boolean> tryRaiseVersions(String path, int nextSequence, int dataVersion) {
         return CompletableFuture.completedFuture(false);

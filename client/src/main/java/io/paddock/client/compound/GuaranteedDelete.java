@@ -19,10 +19,10 @@ public final class GuaranteedDelete {
     private final int version;
     private final Steps<Void> result;
 
-    /** The session at the time of the call; 0 if there was none. */
+    /** The session ID at the time of the call; 0 if there was none. */
     private final long session;
 
-    /** Null until the znode has been read. */
+    /** The stat of the znode to delete; null until the znode has been read. */
     private Stat target;
 
     /** The failure of a delete that may have been executed; null if there was none. */
@@ -54,10 +54,10 @@ public final class GuaranteedDelete {
     }
 
     private CompletableFuture<Void> attempt() {
-        long readIn = Retry.sessionId(client);
+        long sessionAtRead = Retry.sessionId(client);
         return client.sync(path)
                 .thenCombine(client.exists(path), (synced, found) -> found)
-                .thenCompose(found -> deleteIfTarget(found, readIn))
+                .thenCompose(found -> deleteIfTarget(found, sessionAtRead))
                 .whenComplete((deleted, failure) -> {
                     if (Retry.cause(failure) instanceof MayHaveHappenedException e && e.operation() == OpCode.DELETE) {
                         lost = e;
@@ -65,7 +65,7 @@ public final class GuaranteedDelete {
                 });
     }
 
-    private CompletableFuture<Void> deleteIfTarget(Optional<Stat> found, long readIn) {
+    private CompletableFuture<Void> deleteIfTarget(Optional<Stat> found, long sessionAtRead) {
         if (result.isCancelled()
                 || found.isEmpty()
                 || (target != null && target.czxid() != found.get().czxid())) {
@@ -82,6 +82,6 @@ public final class GuaranteedDelete {
         }
         target = found.get();
         // If the session has expired since the read, another session may own the path by now.
-        return readIn == Retry.sessionId(client) ? client.delete(path, version) : attempt();
+        return sessionAtRead == Retry.sessionId(client) ? client.delete(path, version) : attempt();
     }
 }

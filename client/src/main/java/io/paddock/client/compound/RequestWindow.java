@@ -24,9 +24,10 @@ import java.util.function.ToLongFunction;
  * Limits the bytes in flight for an operation that consists of many requests. ZooKeeper builds every response in its heap as soon as the
  * request arrives, so a limit on the number of requests does not protect it.
  *
- * <p>Requests are sent in the order of the calls. A request waits until it fits into {@link #BYTES} with its expected response; a larger
- * request is sent when nothing else is in flight. The stat of a znode gives the size of its data and the number of its children. The
- * lengths of names and ACLs are not known in advance, so the window estimates them from the previous responses.
+ * <p>Requests are sent in the order of the calls. A request waits until it and its expected response fit into the unused part of
+ * {@link #BYTES}. A request that exceeds the whole limit is sent when nothing else is in flight. The stat of a znode gives the size of its
+ * data and the number of its children. The lengths of names and ACLs are not known in advance, so the window estimates them from the
+ * previous responses.
  *
  * <p>Thread-safe.
  */
@@ -37,7 +38,10 @@ public final class RequestWindow implements AutoCloseable {
     /** The size of the request header, the response header and a stat. */
     private static final int OVERHEAD_BYTES = 128;
 
-    /** ZooKeeper caches its last 400 getData responses, but no multiRead responses. Data above this size is therefore read with a multiRead. */
+    /**
+     * ZooKeeper caches its last 400 getData responses, but no multiRead responses. Data above this size is read with a multiRead, so that
+     * large responses do not fill that cache.
+     */
     private static final int CACHED_DATA_BYTES_MAX = 16 << 10;
 
     private final Requests client;
@@ -45,13 +49,16 @@ public final class RequestWindow implements AutoCloseable {
     private final Estimate responseBytes = new Estimate(64 << 10);
     private final Estimate aclBytes = new Estimate(4 << 10);
 
-    /** Guarded by this, like the fields below. */
+    /** The requests that have not been sent yet. This field and the fields below are guarded by this. */
     private final Deque<Request<?>> waiting = new ArrayDeque<>();
 
     private long bytesInFlight;
     private boolean closed;
 
-    /** True while a thread is sending. A single sender preserves the order, and does not recurse if a request completes immediately. */
+    /**
+     * True while a thread is sending. Only one thread sends at a time. This preserves the order, and avoids recursion if a request
+     * completes immediately.
+     */
     private boolean sending;
 
     private boolean multiReadFailed;
@@ -82,12 +89,15 @@ public final class RequestWindow implements AutoCloseable {
         return stat.dataLength() > CACHED_DATA_BYTES_MAX && !multiReadFailed;
     }
 
-    /** Falls back to getData, because a server's limit on a multiRead may be below the size of one znode. */
+    /**
+     * Reads the data with a multiRead. Falls back to getData if that fails, because a server's limit on a multiRead may be below the size
+     * of one znode.
+     */
     private CompletableFuture<NodeData> readUncached(String path) {
         ReadBatch batch = new ReadBatch();
         Part<NodeData> data = batch.data(path);
         return client.read(batch).thenApply(result -> result.of(data)).exceptionallyCompose(failure -> {
-            if (isUnconnected(failure) || isAboutTheZnode(failure)) {
+            if (failedWithoutConnection(failure) || isZnodeError(failure)) {
                 return CompletableFuture.failedFuture(failure);
             }
             synchronized (this) {
@@ -97,7 +107,7 @@ public final class RequestWindow implements AutoCloseable {
         });
     }
 
-    private static boolean isAboutTheZnode(Throwable failure) {
+    private static boolean isZnodeError(Throwable failure) {
         return Retry.is(failure, ErrorCode.NO_NODE) || Retry.is(failure, ErrorCode.NO_AUTH);
     }
 
@@ -123,7 +133,7 @@ public final class RequestWindow implements AutoCloseable {
     /**
      * Reads one page of a znode's children. {@code children} is the expected number of names.
      *
-     * @param cursor null for the first page, which has all children if the server offers no paging
+     * @param cursor null for the first page. If the server does not support paging, the first page contains all children.
      */
     public CompletableFuture<ChildPage> page(String path, int children, ChildPage.Cursor cursor) {
         return list(path, children, () -> cursor == null ? client.getChildPage(path) : cursor.read(), ChildPage::names);
@@ -170,7 +180,7 @@ public final class RequestWindow implements AutoCloseable {
         return send(() -> bytes, request);
     }
 
-    /** The size is evaluated when the request reaches the head of the queue, so it can depend on earlier responses. */
+    /** Queues a request. Its size is evaluated when the request reaches the head of the queue, so it can depend on earlier responses. */
     private <T> CompletableFuture<T> send(LongSupplier bytes, Supplier<CompletableFuture<T>> request) {
         CompletableFuture<T> result = new ClientFuture<>(client);
         synchronized (this) {
@@ -209,7 +219,8 @@ public final class RequestWindow implements AutoCloseable {
     private <T> void start(Request<T> request, long bytes) {
         CompletableFuture<T> response;
         try {
-            response = request.result.isDone() ? request.result : request.sender.get(); // Done only if cancelled.
+            // The result is already done only if the caller has cancelled it.
+            response = request.result.isDone() ? request.result : request.sender.get();
         } catch (RuntimeException e) {
             response = CompletableFuture.failedFuture(e);
         }
@@ -220,8 +231,8 @@ public final class RequestWindow implements AutoCloseable {
             if (failure == null) {
                 request.result.complete(value);
             } else {
-                if (isUnconnected(failure)) {
-                    failWaiting(Retry.cause(failure)); // Otherwise each would wait for a connection separately.
+                if (failedWithoutConnection(failure)) {
+                    failWaiting(Retry.cause(failure)); // Avoids one connection timeout per waiting request.
                 }
                 request.result.completeExceptionally(Retry.cause(failure));
             }
@@ -229,7 +240,7 @@ public final class RequestWindow implements AutoCloseable {
         });
     }
 
-    private static boolean isUnconnected(Throwable failure) {
+    private static boolean failedWithoutConnection(Throwable failure) {
         return Retry.cause(failure) instanceof DidNotHappenException e && e.is(ErrorCode.CONNECTION_LOSS);
     }
 
@@ -251,7 +262,7 @@ public final class RequestWindow implements AutoCloseable {
         failWaiting(new CancellationException("the operation has ended"));
     }
 
-    /** Counts a surrogate pair as 6 bytes instead of 4. Paths contain no surrogate pairs. */
+    /** Returns the length in UTF-8. Counts a surrogate pair as 6 bytes instead of 4. Paths contain no surrogate pairs. */
     private static long utf8Length(String text) {
         long bytes = 0;
         for (int i = 0; i < text.length(); i++) {

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The single requests that compound operations are built from. {@code Client} extends this interface and documents each method. This lets
- * the default methods of {@code Client} use this package without a cyclic dependency.
+ * The single requests that compound operations are built from. {@code Client} extends this interface and documents each method. The
+ * separate interface lets the default methods of {@code Client} use this package without a cyclic dependency.
  */
 public interface Requests {
 

@@ -13,9 +13,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Repeats a step that may safely run twice. {@link #read} and {@link #write} repeat it only after a lost response. If no connection was
- * established in time, or too many requests are outstanding, the step has had no effect, and they report the failure to the caller.
- * {@link #inSession} and {@link #acrossSessions} are for steps that must be finished, and repeat them after those failures too.
+ * Retries an operation that is safe to run twice.
+ *
+ * <p>{@link #read} and {@link #write} retry only after a lost response. If no connection was established in time, or too many requests are
+ * outstanding, the operation has had no effect, and these two methods report the failure to the caller. {@link #inSession} and
+ * {@link #acrossSessions} are for operations that must be completed, so they retry after those failures too.
  *
  * <p>Thread-safe.
  */
@@ -28,27 +30,33 @@ public final class Retry {
 
     /** Runs an operation that has no relevant side effects, and repeats it after a lost response. */
     public static <T> CompletableFuture<T> read(Requests client, Supplier<CompletableFuture<T>> operation) {
-        return new Repetition<>(client, operation, Retry::isLoss, false).start();
+        return new RetryLoop<>(client, operation, Retry::isLoss, false).start();
     }
 
     /**
-     * Runs an operation with side effects, and repeats it after a lost response. Any later failure is reported as a
-     * {@link MayHaveHappenedException}.
+     * Runs an operation with side effects, and repeats it after a lost response. Once a response has been lost, a failure of a later
+     * attempt is reported as a {@link MayHaveHappenedException}.
      */
     public static <T> CompletableFuture<T> write(Requests client, Supplier<CompletableFuture<T>> operation) {
-        return new Repetition<>(client, operation, Retry::isLoss, true).start();
+        return new RetryLoop<>(client, operation, Retry::isLoss, true).start();
     }
 
-    /** Repeats the operation while the given session lasts, and then fails with {@code SESSION_EXPIRED}. */
+    /**
+     * Repeats the operation after temporary failures, as long as the given session is alive. After that, it fails with
+     * {@code SESSION_EXPIRED}.
+     */
     public static <T> CompletableFuture<T> inSession(
             Requests client, long session, Supplier<CompletableFuture<T>> operation) {
         Supplier<CompletableFuture<T>> bound = () -> session != 0 && sessionId(client) == session
                 ? operation.get()
-                : CompletableFuture.failedFuture(sessionOver());
-        return new Repetition<>(client, bound, Retry::isPassing, false).start();
+                : CompletableFuture.failedFuture(sessionExpiredFailure());
+        return new RetryLoop<>(client, bound, Retry::isPassing, false).start();
     }
 
-    /** Repeats the operation until the client ends, even in a renewed session. */
+    /**
+     * Repeats the operation until it succeeds, fails permanently, or the client is closed. It continues in a new session if the client
+     * renews an expired session.
+     */
     public static <T> CompletableFuture<T> acrossSessions(Requests client, Supplier<CompletableFuture<T>> operation) {
         return acrossSessions(client, operation, Retry::isPassing);
     }
@@ -58,10 +66,10 @@ public final class Retry {
             Requests client, Supplier<CompletableFuture<T>> operation, Predicate<Throwable> temporary) {
         Predicate<Throwable> isRetryable =
                 failure -> temporary.test(failure) || (is(failure, ErrorCode.SESSION_EXPIRED) && !client.isEnded());
-        return new Repetition<>(client, operation, isRetryable, false).start();
+        return new RetryLoop<>(client, operation, isRetryable, false).start();
     }
 
-    /** Runs the task on another thread, after a pause that grows with the attempts from 10 ms to 10 s. */
+    /** Runs the task on another thread, after a pause that grows with the number of attempts, from 10 ms to 10 s. */
     public static void later(int attempts, Runnable task) {
         long pauseMs = PAUSE_MS_MIN << Math.min(attempts, PAUSE_DOUBLINGS_MAX);
         Timers.after(pauseMs, task);
@@ -72,12 +80,12 @@ public final class Retry {
         return cause(failure) instanceof MayHaveHappenedException e && e.is(ErrorCode.CONNECTION_LOSS);
     }
 
-    /** Whether the failure is temporary: no connection, or too many requests. */
+    /** Returns whether the failure is temporary: no connection, or too many requests. */
     public static boolean isPassing(Throwable failure) {
         return is(failure, ErrorCode.CONNECTION_LOSS) || is(failure, ErrorCode.THROTTLED_OP);
     }
 
-    /** Whether an immediate retry would fail again, for example because the request is not permitted or too large. */
+    /** Returns whether an immediate retry would fail again, for example because the request is not permitted or too large. */
     public static boolean isLasting(Throwable failure) {
         return !isPassing(failure) && !is(failure, ErrorCode.SESSION_EXPIRED);
     }
@@ -105,7 +113,7 @@ public final class Retry {
         return cause(failure) instanceof ClientException e && e.is(error);
     }
 
-    /** Removes the wrappers that futures add. */
+    /** Returns the failure without the wrapper exceptions that futures add. */
     public static Throwable cause(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)
@@ -126,17 +134,17 @@ public final class Retry {
      */
     public static Throwable ofEphemeral(Throwable failure) {
         return cause(failure) instanceof MayHaveHappenedException e && e.is(ErrorCode.SESSION_EXPIRED)
-                ? sessionOver()
+                ? sessionExpiredFailure()
                 : failure;
     }
 
-    private static DidNotHappenException sessionOver() {
+    private static DidNotHappenException sessionExpiredFailure() {
         return new DidNotHappenException(
                 ErrorCode.SESSION_EXPIRED, OpCode.CREATE_SESSION, null, "the session has ended");
     }
 
-    /** One operation, from its first attempt to its result. Each attempt starts when the previous attempt has ended. */
-    private static final class Repetition<T> {
+    /** One operation, from its first attempt to its result. Each attempt starts when the previous attempt has finished. */
+    private static final class RetryLoop<T> {
 
         private final Supplier<CompletableFuture<T>> operation;
         private final Predicate<Throwable> isRetryable;
@@ -148,7 +156,7 @@ public final class Retry {
 
         private int pauses;
 
-        Repetition(
+        RetryLoop(
                 Requests client,
                 Supplier<CompletableFuture<T>> operation,
                 Predicate<Throwable> isRetryable,
@@ -180,7 +188,7 @@ public final class Retry {
             });
         }
 
-        /** After a connection loss no pause is needed, because the next attempt waits for a connection. */
+        /** Starts the next attempt. After a connection loss no pause is needed, because the next attempt waits for a connection. */
         private void repeat(Throwable failure) {
             if (lost == null && isLoss(failure)) {
                 lost = failure;

@@ -4,12 +4,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The future of an operation whose steps run one after the other. Unlike a chain of stages, it fails with the unwrapped exception.
- * Cancelling it cancels the current step and prevents further steps.
+ * The future of an operation that consists of several asynchronous steps, which run one after the other. It fails with the original
+ * exception, whereas a chain of {@link CompletableFuture} stages would wrap the exception. Cancelling it cancels the current step and
+ * prevents further steps.
  */
 public final class Steps<T> extends ClientFuture<T> {
 
-    /** Null before the first step. */
+    /** The latest step; null before the first step. */
     private volatile CompletableFuture<?> current;
 
     public Steps(Requests client) {

@@ -20,11 +20,15 @@ import java.util.concurrent.CompletionException;
  * many deletes per transaction. A znode that is already gone counts as deleted. Few requests are in flight at a time, because the server
  * may be short of memory and has other clients.
  *
- * <p>A pass continues after a refused delete, and ends at a failed read or a lost response. Another pass follows if the cause was temporary.
+ * <p>A <i>pass</i> is one traversal of the subtree. A pass continues if the server refuses a delete, but stops if a read fails or a
+ * response is lost. If the cause of the failure was temporary, another pass follows.
  */
 public final class SubtreeDelete {
 
-    /** The server serves no reads while it applies a transaction, so a larger transaction would delay its other clients. */
+    /**
+     * The maximum number of znodes to delete with a single request. The server serves no reads while it applies a transaction, so a larger
+     * transaction would delay its other clients.
+     */
     private static final int ATOMIC_ZNODES_MAX = 10_000;
 
     private static final int BATCH_SIZE = 1_000;
@@ -73,7 +77,7 @@ public final class SubtreeDelete {
         this.result = new Steps<>(client);
     }
 
-    /** Implements {@code Client.deleteRecursive}. For the root of the tree, this deletes what can be deleted and then fails. */
+    /** Implements {@code Client.deleteRecursive}. If the path is {@code /}, it deletes every znode that can be deleted, and then fails. */
     public static CompletableFuture<Void> start(Requests client, String root) {
         return new SubtreeDelete(client, Extensions.of(client), root, BATCH_SIZE, BATCH_BYTES).run();
     }
@@ -189,8 +193,8 @@ public final class SubtreeDelete {
             mayHaveDeleted = true;
             return;
         }
-        // A znode that is already gone fails its whole transaction. This can also fail the delete of a parent in the
-        // next request.
+        // A znode that no longer exists makes its whole transaction fail. The other znodes of that transaction then
+        // remain, so the delete of their parent in the next request can fail too.
         boolean changed = e.is(ErrorCode.NO_NODE) || e.is(ErrorCode.NOT_EMPTY);
         boolean tooLarge = e instanceof DidNotHappenException && e.is(ErrorCode.MARSHALLING_ERROR);
         if (batch.paths.size() > 1 && (changed || tooLarge)) {

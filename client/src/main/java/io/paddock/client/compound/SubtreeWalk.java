@@ -16,11 +16,12 @@ import java.util.function.BiConsumer;
  * Lists a subtree in post-order: each znode follows its children, and siblings come in any order. Memory use grows with the depth of the
  * tree, but not with the number of children. A znode that is deleted during the walk is skipped.
  *
- * <p>The walk has a stack of znodes that need listing. One round reads a page for several of them, and the following rounds read the stats
- * of the listed children. A child without children is finished at once. The other children are pushed onto the stack, so they are listed
- * before the next pages of their parents.
+ * <p>The walk proceeds in <i>rounds</i>, each of which is one group of pipelined reads. It keeps a stack of znodes whose children still
+ * have to be listed. One round reads a page of child names for several of these znodes, and the following rounds read the stats of the
+ * listed children. A znode is <i>finished</i>, and returned to the caller, when its whole subtree has been visited. A leaf is therefore
+ * finished at once. The other children are pushed onto the stack, so they are listed before the next pages of their parents.
  *
- * <p>Not thread-safe: a round may start only when the previous round has ended.
+ * <p>Not thread-safe: a round may start only when the previous round has completed.
  */
 public final class SubtreeWalk {
 
@@ -39,18 +40,18 @@ public final class SubtreeWalk {
         private long dataBytes;
         private long nameChars;
 
-        /** The number of unfinished children, plus 1 until the znode's listing ends. */
+        /** The number of unfinished children, plus 1 while the znode's own listing is incomplete. */
         private int unfinished = 1;
 
         private int childCount;
         private boolean hasOnlyLeaves;
 
-        /** Null unless the server refused to read the znode. */
+        /** The server's error if it refused to read the znode; otherwise null. */
         private RefusedException refusal;
 
         private boolean vanished;
 
-        /** Null before the first page. */
+        /** The cursor for the next page of children; null before the first page. */
         private ChildPage.Cursor cursor;
 
         private Node(Node parent, String name) {
@@ -74,7 +75,7 @@ public final class SubtreeWalk {
             return pathChars;
         }
 
-        /** Returns 0 for the root of the walk. */
+        /** Returns the depth below the root of the walk, which has depth 0. */
         public int depth() {
             return depth;
         }
@@ -147,8 +148,8 @@ public final class SubtreeWalk {
     }
 
     /**
-     * Checks whether all children are leaves. Only a server with paging is queried, because it counts descendants in constant time.
-     * ZooKeeper would scan its whole tree.
+     * Checks whether all children are leaves. The check runs only if the server supports paging, because such a server counts descendants
+     * in constant time. ZooKeeper would scan its whole tree.
      */
     private CompletableFuture<ChildPage> checkForLeaves(Node node, String path, ChildPage page) {
         if (page.next() == null || needsDataBytes || node.hasOnlyLeaves) {
@@ -232,8 +233,8 @@ public final class SubtreeWalk {
     }
 
     /**
-     * Ends the listing of a znode. Finishes it if its children are finished, and then finishes each ancestor that was waiting only for this
-     * znode.
+     * Records that the listing of a znode is complete. If all its children are finished, the znode is finished too. The same then applies
+     * to each ancestor that was waiting only for this znode.
      */
     private void finish(Node listed) {
         for (Node node = listed; node != null && --node.unfinished == 0; node = node.parent) {

@@ -21,8 +21,8 @@ public final class Timers {
     private static final long EXIT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /**
-     * A longer delay is a pause before a request, and may be cut short. A shorter delay may protect the order of callbacks, and is never
-     * cut short.
+     * When the last client closes, tasks with more than this delay remaining run immediately. Such a long delay is only a pause before a
+     * request. A shorter delay may protect the order of callbacks, so it is never cut short.
      */
     private static final long SHORT_MS = 100;
 
@@ -44,7 +44,7 @@ public final class Timers {
 
     private Timers() {}
 
-    /** Creates a daemon thread that {@link #awaitThreads} waits for. The work must end when the client ends. */
+    /** Creates a daemon thread that {@link #awaitThreads} waits for. The thread's task must return when the client is closed. */
     public static Thread newThread(Runnable work, String name) {
         return THREADS.add(new Thread(work, name));
     }
@@ -56,8 +56,8 @@ public final class Timers {
     }
 
     /**
-     * When the last client has ended, runs the delayed retries immediately. They see that their client is closed, and complete their
-     * futures.
+     * Called when a client has stopped. If it was the last client, the delayed retries run immediately. Each retry finds that its client is
+     * closed, and completes its future.
      */
     public static synchronized void onClientEnded() {
         if (--clients == 0) {
@@ -70,7 +70,7 @@ public final class Timers {
         }
     }
 
-    /** Waits for at most 2 s until the threads have exited, unless a client is open. */
+    /** Waits for at most 2 s until the threads have exited. Does not wait while a client is open. */
     public static void awaitThreads() throws InterruptedException {
         long startNanos = System.nanoTime();
         THREADS.awaitExitWhile(() -> isUnused() && System.nanoTime() - startNanos < EXIT_WAIT_NANOS);

@@ -31,11 +31,11 @@ public final class Updates {
         Runnable create = () -> result.after(
                 Creates.create(client, node),
                 created -> result.complete(created.stat()),
-                on(ErrorCode.NODE_EXISTS, () -> createOrSet(client, node, result), result));
+                onError(ErrorCode.NODE_EXISTS, () -> createOrSet(client, node, result), result));
         result.after(
                 client.setData(node.path(), node.data(), Requests.ANY_VERSION),
                 result::complete,
-                on(ErrorCode.NO_NODE, create, result));
+                onError(ErrorCode.NO_NODE, create, result));
     }
 
     /** Implements {@code Client.update}. */
@@ -52,11 +52,11 @@ public final class Updates {
             result.after(
                     client.setData(path, data, before.version()),
                     stat -> result.complete(new NodeData(data, stat)),
-                    on(ErrorCode.BAD_VERSION, () -> update(client, path, change, result), result));
+                    onError(ErrorCode.BAD_VERSION, () -> update(client, path, change, result), result));
         });
     }
 
-    private static Consumer<Throwable> on(ErrorCode expected, Runnable next, Steps<?> result) {
+    private static Consumer<Throwable> onError(ErrorCode expected, Runnable next, Steps<?> result) {
         return failure -> {
             if (Retry.is(failure, expected)) {
                 next.run();
