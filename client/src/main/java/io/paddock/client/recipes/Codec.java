@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /**
- * Converts between a value and the data of a znode. A {@link NodeCache} takes a codec. With other calls, use {@link #encode} and {@link
- * #decode} directly. An implementation must be thread-safe and must not block.
+ * Converts between a value and the data of a znode. A {@link NodeCache} takes a codec. With the rest of the API, call {@link #encode} and
+ * {@link #decode} directly. An implementation must be thread-safe and must not block.
  */
 public interface Codec<T> {
 
@@ -16,7 +16,7 @@ public interface Codec<T> {
     /** Decodes non-null data. Throws an unchecked exception if the data is invalid. */
     T decode(byte[] data);
 
-    /** One direction of a codec. It may throw {@link IOException}, as JSON and Protobuf libraries do. */
+    /** An encoding or decoding function. It may throw {@link IOException}, as JSON and Protobuf libraries do. */
     @FunctionalInterface
     interface Conversion<A, B> {
         /** Converts the input, or throws an exception if it is invalid. */

@@ -25,11 +25,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongUnaryOperator;
 
 /**
- * A distributed counter that never applies a change twice. Every change stores a random marker. After a lost response, the process looks
- * for its marker to learn whether the change was made.
+ * A distributed counter that never applies a change twice. Every change stores a random marker. After a lost response, the client looks for
+ * its marker to learn whether the change was made.
  *
- * <p>By default the znode holds text: the number, then the markers of the last changes. In Curator's layouts the znode holds only the
- * binary number, because Curator's {@code compareAndSet} compares all bytes. The same transaction then writes the markers to a child.
+ * <p>By default the znode holds text: the number, then the markers of the last changes. In the Curator-compatible layouts
+ * ({@link #curatorLongLayout}, {@link #curatorIntLayout}) the znode holds only the binary number, because Curator's {@code compareAndSet}
+ * compares all bytes. The same transaction then writes the markers to a child znode.
  *
  * <p>A client has at most one write per counter in flight. Changes that are requested in the meantime are combined into the next write, in
  * the order of their calls.
@@ -46,7 +47,10 @@ public final class Counter {
     private final String path;
     private final Layout layout;
 
-    /** The client's shared state. It contains a {@link Backlog} under {@link #key} while this client is writing the counter. */
+    /**
+     * The state that all recipes of the client share. It contains a {@link Backlog} under {@link #key} while this client is writing the
+     * counter.
+     */
     private final ConcurrentMap<String, Object> shared;
 
     private final String key;
@@ -68,7 +72,10 @@ public final class Counter {
 
     private record Change(LongUnaryOperator function, CompletableFuture<Long> result) {}
 
-    /** The changes that wait for the next write. Guarded by the map's lock for its key. */
+    /**
+     * The changes that wait for the next write. Accessed only inside the atomic operations of the {@link #shared} map, or after removal
+     * from the map.
+     */
     private record Backlog(List<Change> changes) {}
 
     /** Creates a counter at this path. The number is 0 while the znode is missing, and the first change creates the znode. */
@@ -202,8 +209,8 @@ public final class Counter {
     }
 
     /**
-     * Determines whether a write whose response was lost was executed. If it was, it gave the markers' znode the version
-     * {@code markersVersion}. Each later version has moved the write's marker one position further back in the list.
+     * Determines whether a write was executed although its response was lost. If it was executed, it set the version of the znode that
+     * holds the markers to {@code markersVersion}. Each later write has moved {@code marker} one position further down the list.
      */
     private CompletableFuture<Boolean> wasWritten(String marker, int markersVersion, Throwable lost) {
         return Retry.read(client, () -> Znodes.synced(client, path, this::read)).handle((now, failure) -> {
@@ -271,17 +278,17 @@ public final class Counter {
             NodeData markers = orNull(result, markersPart);
             return new State(
                     number == null ? 0 : parseBinary(number.data()),
-                    markers == null ? List.of() : words(markers),
+                    markers == null ? List.of() : tokens(markers),
                     number == null ? MISSING : number.version(),
                     markers == null ? MISSING : markers.version());
         });
     }
 
     private State parseText(NodeData data) {
-        List<String> words = words(data);
+        List<String> tokens = tokens(data);
         try {
-            long value = words.get(0).isEmpty() ? 0 : Long.parseLong(words.get(0));
-            return new State(value, words.subList(1, words.size()), data.version(), data.version());
+            long value = tokens.get(0).isEmpty() ? 0 : Long.parseLong(tokens.get(0));
+            return new State(value, tokens.subList(1, tokens.size()), data.version(), data.version());
         } catch (NumberFormatException e) {
             throw wrongLayout("a decimal number", data.data());
         }
@@ -306,7 +313,7 @@ public final class Counter {
                         + " bytes. Use the layout that wrote it: curatorLongLayout() for 8 bytes, curatorIntLayout() for 4, the default for text.");
     }
 
-    private static List<String> words(NodeData data) {
+    private static List<String> tokens(NodeData data) {
         return List.of(data.text().strip().split("\\s+", -1));
     }
 

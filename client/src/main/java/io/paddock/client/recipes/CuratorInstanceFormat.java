@@ -15,14 +15,16 @@ import java.util.function.Function;
  */
 final class CuratorInstanceFormat {
 
-    /** Curator's fields that appear as attributes. The attribute's value is the field's JSON text. */
+    /** The fields of Curator's JSON that are mapped to attributes of the instance. The attribute's value is the field's JSON text. */
     private static final List<String> RAW_FIELDS = List.of("sslPort", "payload", "uriSpec");
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private CuratorInstanceFormat() {}
 
-    /** Whether the data starts like a JSON object. The line format starts with a key. */
+    /**
+     * Returns whether the data starts like a JSON object. Paddock's own format for instances is line-based and starts with a key instead.
+     */
     static boolean matches(byte[] data) {
         return data != null && text(data).stripLeading().startsWith("{");
     }

@@ -34,15 +34,16 @@ import java.util.function.Supplier;
  *
  * <ol>
  *   <li>A process enters by creating an ephemeral sequential znode below the barrier. No znode name is used twice.
- *   <li>The process whose arrival makes the group complete writes the names of the waiting znodes into the barrier's data. Those znodes
- *       form the round. The other processes watch only that data and their own znode, so an arrival wakes no other process.
+ *   <li>When enough processes are waiting, the last process to arrive writes the names of their znodes into the data of the barrier's
+ *       znode. Those znodes form the round. The other processes watch only that data and their own znode, so an arrival wakes no other
+ *       process.
  *   <li>A round is over when all of its znodes are gone. The next round starts only then.
- *   <li>On leaving, the process with the lowest znode name keeps its znode until the others are gone. The others delete theirs and watch
- *       the lowest. So a departure wakes at most one process, except for the last departure.
+ *   <li>On leaving, the process with the lowest znode name keeps its znode until the others are gone. The other processes delete their own
+ *       znodes and watch the lowest znode. So a departure wakes at most one process, except for the last departure.
  * </ol>
  *
- * <p>A process whose session has ended no longer counts. A restarted process counts once, even while its old session is still alive.
- * Thread-safe.
+ * <p>A process whose session has expired or was closed no longer counts. A restarted process counts once, even while its old session is
+ * still alive. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback handles the failure of its request.
 public final class DoubleBarrier {
@@ -56,8 +57,8 @@ public final class DoubleBarrier {
     private final int members;
     private final boolean curatorLayout;
 
-    /** Null unless the process is between enter and leave. Guarded by this. */
-    private Visit visit;
+    /** The current participation; null unless the process has called {@code enter} and has not left yet. Guarded by this. */
+    private Participation participation;
 
     /**
      * Creates one participant. The recipe creates the znode at the path when needed, and owns its data.
@@ -87,37 +88,38 @@ public final class DoubleBarrier {
     }
 
     /**
-     * Completes when enough processes have entered and the previous round is over. Fails if the session ends before that. Cancelling the
-     * future leaves the barrier, and so does an interrupt of a thread that waits in its {@code get}.
+     * Completes when enough processes have entered and the previous round is over. Fails if the session expires or is closed before that.
+     * The participant leaves the barrier if the future is cancelled, or if a thread is interrupted while it waits in the future's
+     * {@code get}.
      *
      * @throws IllegalStateException if this participant has called {@code enter} and has not left since
      */
     public CompletableFuture<Void> enter() {
-        return RecipeFuture.limited(client, this::startVisit);
+        return RecipeFuture.limited(client, this::startParticipation);
     }
 
-    private CompletableFuture<Void> startVisit() {
-        Visit next;
+    private CompletableFuture<Void> startParticipation() {
+        Participation next;
         synchronized (this) {
-            if (visit != null && !visit.entered.isCompletedExceptionally()) {
+            if (participation != null && !participation.entered.isCompletedExceptionally()) {
                 throw new IllegalStateException("\"" + name + "\" is at the barrier " + path + " already: leave first");
             }
-            next = new Visit();
-            visit = next;
+            next = new Participation();
+            participation = next;
         }
         next.enter();
         return RecipeFuture.forOwner(client, next.entered, entered -> true, missed -> next.giveUp());
     }
 
     /**
-     * Completes when all processes of the round have left, or at once if this participant has not entered. Fails if the session has ended.
-     * In either case the participant can enter again.
+     * Completes when all processes of the round have left, or at once if this participant has not entered. Fails if the session has expired
+     * or was closed. In either case the participant can enter again.
      */
     public CompletableFuture<Void> leave() {
-        Visit last;
+        Participation last;
         synchronized (this) {
-            last = visit;
-            visit = null;
+            last = participation;
+            participation = null;
         }
         if (last == null) {
             return CompletableFuture.completedFuture(null);
@@ -127,9 +129,9 @@ public final class DoubleBarrier {
         return left;
     }
 
-    private synchronized void forget(Visit failed) {
-        if (visit == failed) {
-            visit = null;
+    private synchronized void forget(Participation failed) {
+        if (participation == failed) {
+            participation = null;
         }
     }
 
@@ -153,7 +155,7 @@ public final class DoubleBarrier {
     }
 
     /** One call of {@code enter} and the matching call of {@code leave}. */
-    private final class Visit {
+    private final class Participation {
 
         private final CompletableFuture<Void> entered = new RecipeFuture<>(client);
         private final CompletableFuture<Void> left = new RecipeFuture<>(client);
@@ -163,7 +165,7 @@ public final class DoubleBarrier {
         /** Tests whether a child belongs to this participant's round. Written before {@link #entered} completes. */
         private volatile Predicate<String> round = child -> !child.equals(READY);
 
-        /** Ends the current wait. Written by callbacks, read by the thread that cancels. */
+        /** Completing this future wakes the participant from its current wait. Written by callbacks, read by the thread that cancels. */
         private volatile CompletableFuture<Void> waiting = done(null);
 
         /** The latest watch on {@link #READY}, or null. */
@@ -212,7 +214,7 @@ public final class DoubleBarrier {
             deleteOwn();
         }
 
-        /** Repeats the check until it passes. The next check starts only after the previous one has ended. */
+        /** Repeats the check until it passes. The next check starts only after the previous check has completed. */
         private void repeat(CompletableFuture<Void> result, Function<Watches, CompletableFuture<Outcome>> check) {
             Watches watches = new Watches();
             waiting = watches.fired;
@@ -237,8 +239,8 @@ public final class DoubleBarrier {
         }
 
         /**
-         * Checks whether this participant's round has started. Reads the round before the children, so a znode of the round that is missing
-         * from the children has certainly been deleted.
+         * Checks whether this participant's round has started. The barrier's data, which names the znodes of the latest round, is read
+         * before the children. If one of those znodes is missing from the children, it has therefore certainly been deleted.
          */
         private CompletableFuture<Outcome> checkRound(Watches watches) {
             return watches.read(path).thenCompose(barrier -> {
@@ -290,8 +292,8 @@ public final class DoubleBarrier {
         }
 
         /**
-         * The check for Curator's layout. The creation event of {@link #READY} is enough to pass the barrier, because Curator may delete
-         * that child before a slow participant has read it.
+         * Checks whether the round has started, in Curator's layout. The creation event of {@link #READY} is enough to pass the barrier,
+         * because Curator may delete that child before a slow participant has read it.
          */
         private CompletableFuture<Outcome> checkReady(Watches watches) {
             if (readyWatch != null && readyWatch.wasWokenBy(WatchEvent.Kind.CREATED)) {
@@ -349,7 +351,7 @@ public final class DoubleBarrier {
             return created.join();
         }
 
-        /** The watches of one check. The steps of the check use this object one at a time. */
+        /** The watches that one check of the barrier has set. The steps of the check use this object one at a time. */
         private final class Watches {
 
             private final CompletableFuture<Void> fired = new CompletableFuture<>();

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leader election in which the candidates lead one after another. The leader runs a task. When the task ends, the next candidate leads
- * and the former leader joins the end of the queue.
+ * A leader election in which the candidates lead one after another. The leader runs a task. When the task finishes, the next candidate
+ * leads and the former leader joins the end of the queue.
  *
  * <p>The selector interrupts the task when the connection or the leadership is lost, and when the selector is closed. It deletes its znode
- * only after the task has ended, so two tasks overlap only if a session expires or another client deletes the znode.
+ * only after the task has finished, so two tasks overlap only if a session expires or another client deletes the znode.
  *
- * <p>A selector runs until it is closed or its client ends. With {@link io.paddock.client.ClientBuilder#renewSession}, it joins the queue
- * again after its session has expired.
+ * <p>A selector runs until it is closed or its client {@linkplain Client#isEnded stops permanently}. With
+ * {@link io.paddock.client.ClientBuilder#renewSession}, it joins the queue again after its session has expired.
  *
  * <p>Thread-safe. The task runs on the selector's own daemon thread, so it may block and may wait for the client.
  */
@@ -35,7 +35,7 @@ public final class LeaderSelector implements AutoCloseable {
 
     private static final long WATCHDOG_MS = 250;
 
-    /** The client view on which the recipe runs its own steps; see {@link Znodes#steps}. */
+    /** A view of the client for the recipe's own requests. The application's callbacks cannot delay it; see {@link Znodes#steps}. */
     private final Client client;
 
     private final String path;
@@ -44,12 +44,15 @@ public final class LeaderSelector implements AutoCloseable {
     private final Thread thread;
     private final SessionListener sessionListener = this::onSession;
 
-    /** Completed under this object's monitor, so that the selector neither joins the queue nor starts a task afterwards. */
+    /**
+     * Completes when the selector is asked to close. It is completed under this object's monitor, so that the selector neither joins the
+     * queue nor starts a task afterwards.
+     */
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
 
     private final CompletableFuture<Void> closed;
 
-    /** The latest place in the queue. Guarded by this. */
+    /** This candidate's latest entry in the election's queue. Guarded by this. */
     private Place place;
 
     /** True while the task runs. The thread is interrupted only then. Guarded by this. */
@@ -58,7 +61,7 @@ public final class LeaderSelector implements AutoCloseable {
     /** Whether the running task has been interrupted. Guarded by this. */
     private boolean interrupted;
 
-    /** Cancels the next check of the running task. Guarded by this. */
+    /** Cancels the next scheduled call of {@link #checkTask}. Guarded by this. */
     private Runnable cancelWatchdog = () -> {};
 
     /** The number of consecutive failures, which determines the length of the next pause. Accessed only by the selector's thread. */
@@ -69,11 +72,11 @@ public final class LeaderSelector implements AutoCloseable {
     public interface Task {
 
         /**
-         * Does the leader's work. The candidate leads until this method returns or throws. The method should end soon after its thread is
-         * interrupted. Any exception except {@link InterruptedException} is logged, and the candidate then pauses before it joins the queue
-         * again.
+         * Does the leader's work. The candidate leads until this method returns or throws. The method should return soon after its thread
+         * is interrupted. Any exception except {@link InterruptedException} is logged, and the candidate then pauses before it joins the
+         * queue again.
          *
-         * @param token the fencing token, which is greater than that of each earlier leader
+         * @param token the fencing token, which is greater than the token of every earlier leader
          */
         void lead(long token) throws Exception;
     }
@@ -107,16 +110,16 @@ public final class LeaderSelector implements AutoCloseable {
     }
 
     /**
-     * True while the task runs and the client is connected in the session that was elected. The result is correct even if callbacks are
-     * delayed.
+     * True while the task runs and the client is connected in the session in which it was elected. The result is correct even if callbacks
+     * are delayed.
      */
     public synchronized boolean isLeader() {
         return leading && place.isHeld();
     }
 
     /**
-     * Interrupts the task and leaves the queue. The future completes when the task has ended and the znode is gone. A task that closes its
-     * own selector is not interrupted, and leads until it ends.
+     * Interrupts the task and leaves the queue. The future completes when the task has finished and the znode is deleted. A task that
+     * closes its own selector is not interrupted, and remains the leader until it returns.
      */
     public CompletableFuture<Void> closeAsync() {
         stop();
@@ -193,7 +196,7 @@ public final class LeaderSelector implements AutoCloseable {
 
     /**
      * Deletes the znode, and pauses if the election or the task has failed. The deletion is repeated until it succeeds, because the
-     * candidate would otherwise wait behind its own znode. Returns false if the selector is closed or its client has ended.
+     * candidate would otherwise have to wait for its own old znode. Returns false if the selector is closed or its client has stopped.
      */
     private boolean leave() {
         boolean deleted = false;
@@ -238,7 +241,10 @@ public final class LeaderSelector implements AutoCloseable {
         return place;
     }
 
-    /** Returns whether the task may start. An earlier loss of the connection or the znode prevents the task; a later loss interrupts it. */
+    /**
+     * Returns whether the task may start. If the connection or the znode was lost before this call, the task does not start. If it is lost
+     * afterwards, the task is interrupted.
+     */
     private synchronized boolean beginTask() {
         leading = !closing.isDone() && place.isHeld();
         interrupted = false;
@@ -247,8 +253,8 @@ public final class LeaderSelector implements AutoCloseable {
     }
 
     /**
-     * Interrupts the task if the leadership is no longer confirmed. The check needs only the clock, so it works even if the application
-     * blocks the I/O thread or a request listener.
+     * Interrupts the task if the znode is lost, or if no server has recently confirmed that the session is alive. The session check needs
+     * only the clock, so it works even if the application blocks the I/O thread or a request listener.
      */
     private synchronized void checkTask() {
         if (!leading || interrupted) {

@@ -35,9 +35,10 @@ import java.util.function.BooleanSupplier;
  */
 public final class Lock {
 
-    /** The client view on which the recipe runs its own steps; see {@link Znodes#steps}. */
+    /** A view of the client for the recipe's own requests. The application's callbacks cannot delay it; see {@link Znodes#steps}. */
     private final Client client;
 
+    /** Starts the acquisitions of this lock. Each acquisition is a {@link Claim}. */
     private final Claim.Source claims;
 
     /** The data for the znodes of this lock's acquisitions, or null. */
@@ -79,7 +80,10 @@ public final class Lock {
                 MultiClaim.source(client, locks.stream().map(Lock::asPart).toList()));
     }
 
-    /** A part of a multi-lock keeps its own data, unless the multi-lock has data. */
+    /**
+     * Adapts this lock for use in a multi-lock ({@link #allOf}). Its znodes get this lock's data, unless the multi-lock has data of its
+     * own.
+     */
     private Claim.Source asPart() {
         return new Claim.Source() {
             @Override
@@ -95,8 +99,8 @@ public final class Lock {
     }
 
     /**
-     * Returns the same lock, with this data in the znodes of its acquisitions, such as a host name. {@link #holders} returns the data. A
-     * reentrant acquisition keeps the data of the thread's first acquisition.
+     * Returns a view of the same lock that stores this data, such as a host name, in the znode of each acquisition. {@link #holders}
+     * returns the data. A reentrant acquisition keeps the data of the thread's first acquisition.
      */
     public Lock withData(byte[] holderData) {
         return new Lock(client, claims, reentrant.claims, holderData.clone());
@@ -116,16 +120,17 @@ public final class Lock {
      * request and with the same token. The lock is released when all of the thread's {@link Held}s are closed. Acquiring it again after it
      * was lost fails with {@link io.paddock.client.DidNotHappenException}.
      *
-     * <p>{@link #acquireAsync} belongs to no thread, so it is never reentrant.
+     * <p>An acquisition with {@link #acquireAsync} is not tied to a thread, so it is never reentrant.
      */
     public Lock reentrant() {
         return reentrant;
     }
 
     /**
-     * Completes when the lock is held. Fails with a {@link io.paddock.client.DidNotHappenException} if the session ends first. Cancelling
-     * or completing the future, for example with a timeout, leaves the queue. So does an interrupt of a thread that waits in its
-     * {@code get}. If other callbacks delay the result, the future completes only while the lock is {@linkplain Held#isHeld held}.
+     * Completes when the lock is held. Fails with a {@link io.paddock.client.DidNotHappenException} if the session expires or is closed
+     * first. The client stops waiting for the lock if the caller cancels or completes the future, for example with a timeout. It also stops
+     * if a thread is interrupted while it waits in the future's {@code get}. Even if other callbacks delay the result, the future succeeds
+     * only at a moment when the lock is {@linkplain Held#isHeld held}.
      */
     public CompletableFuture<Held> acquireAsync() {
         return RecipeFuture.limited(client, this::startAsync);
@@ -134,7 +139,7 @@ public final class Lock {
     private CompletableFuture<Held> startAsync() {
         Claim claim = claims.start(new Claim.Request(null, () -> true, data));
         CompletableFuture<Held> held = claim.granted().thenApply(granted -> new Held(claim));
-        // The caller can cancel the future at the moment of the grant, too.
+        // Release the lock if the caller cancels the future, even at the very moment the lock is granted.
         claim.then(held.handle((result, failure) -> result != null), delivered -> {
             if (!delivered) {
                 claim.leaveInBackground();
@@ -144,9 +149,9 @@ public final class Lock {
     }
 
     /**
-     * Waits until the lock is held. An interrupt leaves the queue.
+     * Waits until the lock is held. If the thread is interrupted, the client stops waiting for the lock.
      *
-     * @throws IllegalStateException in a callback of the client, before any request is sent
+     * @throws IllegalStateException if called from a callback of the client; no request is sent in that case
      */
     public Held acquire() throws InterruptedException {
         return await(start(() -> true));
@@ -184,7 +189,7 @@ public final class Lock {
         try {
             return Optional.of(await(claim));
         } catch (CancellationException notFree) {
-            // Otherwise the caller's next attempt could find this attempt's znode ahead of its own.
+            // Wait until the znode is deleted. Otherwise it could block the caller's next attempt.
             client.blocking().await(claim.leave());
             return Optional.empty();
         }
@@ -222,8 +227,8 @@ public final class Lock {
         }
 
         /**
-         * Returns the fencing token, which is greater than that of each earlier holder. For a {@linkplain #allOf multi-lock}, it is the
-         * token of the first lock.
+         * Returns the fencing token, which is greater than the token of every earlier holder. For a {@linkplain #allOf multi-lock}, it is
+         * the token of the first lock.
          */
         public long token() {
             return tokens().get(0);
@@ -247,16 +252,17 @@ public final class Lock {
         }
 
         /**
-         * Completes if the lock is lost: the session ended, or another client deleted the znode. A release does not complete it. If other callbacks
-         * delay this one for 100 ms, it runs on a thread of the library instead of the callback executor.
+         * Completes if the lock is lost: the session expired or was closed, or another client deleted the znode. A release does not
+         * complete it. If other callbacks delay this notification for 100 ms, the future completes on a thread of the library instead of
+         * the callback executor.
          */
         public CompletableFuture<Void> lost() {
             return lost;
         }
 
         /**
-         * Releases the lock. Without a connection, the future completes after the client has reconnected or the session has ended. A
-         * second release has no effect.
+         * Releases the lock. Without a connection, the future completes after the client has reconnected or the session has expired or been
+         * closed. A second release has no effect.
          */
         public CompletableFuture<Void> releaseAsync() {
             return RecipeFuture.forCaller(claim.client(), claim.leave());

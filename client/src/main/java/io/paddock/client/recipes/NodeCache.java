@@ -30,7 +30,7 @@ public final class NodeCache<T> implements AutoCloseable {
     private final CompletableFuture<NodeCache<T>> ready;
     private final List<Consumer<Optional<T>>> listeners = new CopyOnWriteArrayList<>();
 
-    /** Written by the listener of {@link #node}. */
+    /** The last valid value. Written by the listener of {@link #node}. */
     private volatile Optional<T> current = Optional.empty();
 
     private NodeCache(Client client, String path, Codec<T> codec) {
@@ -40,7 +40,7 @@ public final class NodeCache<T> implements AutoCloseable {
         this.ready = node.ready().thenApply(known -> this);
     }
 
-    /** Starts to follow the znode, which need not exist. */
+    /** Starts to watch the znode, which need not exist. */
     public static <T> NodeCache<T> follow(Client client, String path, Codec<T> codec) {
         NodeCache<T> cache = new NodeCache<>(client, path, codec);
         cache.node.addListener(cache::onData);
@@ -49,14 +49,14 @@ public final class NodeCache<T> implements AutoCloseable {
     }
 
     /**
-     * Completes after the first read. Fails if the cache ends before that. It also fails if the first read is refused or the codec rejects
-     * its data; the cache then keeps following the znode.
+     * Completes after the first read. Fails if the cache stops before that. It also fails if the first read is refused or the codec rejects
+     * its data; the cache then keeps watching the znode.
      */
     public CompletableFuture<NodeCache<T>> ready() {
         return ready;
     }
 
-    /** See {@link ConfigNode#ended}. */
+    /** Returns the future that reports when the cache has stopped; see {@link ConfigNode#ended}. */
     public CompletableFuture<Void> ended() {
         return node.ended();
     }
@@ -81,7 +81,7 @@ public final class NodeCache<T> implements AutoCloseable {
         return node.update(data -> codec.encode(change.apply(data == null ? null : codec.decode(data))));
     }
 
-    /** Stops following the znode. The last value stays available. */
+    /** Stops watching the znode. The last value stays available. */
     @Override
     public void close() {
         ready.cancel(false);

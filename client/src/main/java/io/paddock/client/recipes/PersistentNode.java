@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>Other sessions can use the same path. So the recipe writes or deletes a znode only after checking that the current session owns it,
  * and only if the znode still has the version that was checked.
  *
- * <p>Within one client, the newest recipe for a path replaces the earlier one and takes over its znode.
+ * <p>Within one client, a new {@code PersistentNode} replaces any earlier instance for the same path, and takes over its znode.
  *
  * <p>Thread-safe.
  */
@@ -43,27 +43,30 @@ public final class PersistentNode implements AutoCloseable {
     private final CompletableFuture<Void> created;
     private final CompletableFuture<Void> createdForCaller;
 
-    /** The client's shared state. It contains the newest recipe for the path under {@link #key}, until that recipe has ended. */
+    /**
+     * The state that all recipes of the client share. It maps {@link #key} to the newest instance for the path, until that instance has
+     * stopped.
+     */
     private final ConcurrentMap<String, Object> shared;
 
     private final String key;
 
-    /** Changes with each creation of a sequential znode. */
+    /** The znode's path. For a sequential znode, it changes each time the znode is created. */
     private volatile String path;
 
     /** The data that the znode should have. Guarded by this, like the fields below. */
     private byte[] data;
 
     /** The newest known state of this session's znode, or null. The watch keeps it current, which saves a read before each write. */
-    private NodeData own;
+    private NodeData ownedZnode;
 
     /**
-     * Completes when the latest creation has ended and {@link #path} is up to date. Before the first creation, it completes when the
-     * replaced recipe has no create or delete in flight.
+     * Completes when the latest create has finished and {@link #path} is up to date. Before the first create, it completes when the
+     * replaced earlier instance has no create or delete in flight.
      */
-    private CompletableFuture<Void> creationEnded = new CompletableFuture<>();
+    private CompletableFuture<Void> creationDone = new CompletableFuture<>();
 
-    /** The latest attempt to delete the znode; null before the close. */
+    /** The latest attempt to delete the znode; null until the recipe is closed. */
     private CompletableFuture<Void> deletion;
 
     /** The watcher on the path, or null before the first read. */
@@ -89,7 +92,7 @@ public final class PersistentNode implements AutoCloseable {
     /**
      * Creates the znode and its missing parents, and keeps the znode until {@link #close}. A sequential znode gets the prefix
      * {@code _c_<uuid>-}, and a new name each time it is created. If this client already has a {@code PersistentNode} for the path, the
-     * earlier recipe stops: its {@code update} fails, and its {@code close} leaves the znode.
+     * earlier recipe stops: its {@code update} fails, and its {@code close} does not delete the znode.
      *
      * @throws IllegalArgumentException if the znode is not ephemeral
      */
@@ -106,7 +109,7 @@ public final class PersistentNode implements AutoCloseable {
     }
 
     private void start() {
-        CompletableFuture<Void> ready = creationEnded;
+        CompletableFuture<Void> ready = creationDone;
         if (!template.mode().isSequential() && shared.put(key, this) instanceof PersistentNode earlier) {
             earlier.replaceWith(this).whenComplete((idle, failure) -> {
                 create();
@@ -130,7 +133,7 @@ public final class PersistentNode implements AutoCloseable {
         synchronized (this) {
             closed = true;
             replaced = true;
-            idle = deletion == null ? creationEnded : deletion;
+            idle = deletion == null ? creationDone : deletion;
         }
         forgetWatcher();
         successor.created.whenComplete((done, failure) -> {
@@ -154,8 +157,8 @@ public final class PersistentNode implements AutoCloseable {
     }
 
     /**
-     * Completes when the znode exists with its data for the first time. Fails if, before that, a server refuses to create or read the
-     * znode, or the client ends. The recipe then stops. {@link #close} cancels it.
+     * Completes when the znode exists with its data for the first time. Fails if a server refuses to create or read the znode before that,
+     * or if the client stops. The recipe then stops too. {@link #close} cancels the future.
      */
     public CompletableFuture<Void> created() {
         return createdForCaller;
@@ -224,7 +227,7 @@ public final class PersistentNode implements AutoCloseable {
                 return CompletableFuture.completedFuture(null);
             }
             deletion = attempt;
-            creation = creationEnded;
+            creation = creationDone;
         }
         forgetWatcher();
         creation.thenCompose(ended -> deleteIfOwned()).whenComplete((gone, failure) -> {
@@ -250,7 +253,7 @@ public final class PersistentNode implements AutoCloseable {
             if (closed) {
                 return;
             }
-            creationEnded = ended;
+            creationDone = ended;
         }
         Creates.create(client, template.data(data())).whenComplete((node, failure) -> {
             if (failure == null) {
@@ -294,7 +297,10 @@ public final class PersistentNode implements AutoCloseable {
         });
     }
 
-    /** Retries at once if the failure is null. A refusal ends the recipe only if the znode has never existed. */
+    /**
+     * Retries the create, without a pause if {@code failure} is null. If the server has refused the request, the recipe stops, but only if
+     * the znode has never existed.
+     */
     private void createAgain(Throwable failure) {
         if (failure == null) {
             create();
@@ -329,21 +335,24 @@ public final class PersistentNode implements AutoCloseable {
     /** Records the znode's state, or null if it is unknown. Returns whether the current session owns the znode. */
     private synchronized boolean observe(NodeData found) {
         if (!isOwned(found)) {
-            own = null;
-        } else if (own == null || own.stat().mzxid() <= found.stat().mzxid()) {
-            own = found;
+            ownedZnode = null;
+        } else if (ownedZnode == null
+                || ownedZnode.stat().mzxid() <= found.stat().mzxid()) {
+            ownedZnode = found;
         }
-        return own != null;
+        return ownedZnode != null;
     }
 
     /**
-     * Corrects data that another client wrote, or that an update changed while the creation was in flight.
+     * Writes the desired data if the znode has different data. That happens if another client has overwritten the data, or if
+     * {@link #update} was called while the create was in flight.
      *
-     * @param afterFailure whether a failed write has left the znode's state unknown; no event may follow to reveal it
+     * @param afterFailure true if a failed write has left the znode's state unknown. The recipe cannot rely on a watch event to learn the
+     *     state.
      */
     private void restoreData(boolean afterFailure) {
         synchronized (this) {
-            boolean mayDiffer = own == null ? afterFailure : !Arrays.equals(own.data(), data);
+            boolean mayDiffer = ownedZnode == null ? afterFailure : !Arrays.equals(ownedZnode.data(), data);
             if (closed || writesInFlight > 0 || !mayDiffer) {
                 return;
             }
@@ -371,7 +380,10 @@ public final class PersistentNode implements AutoCloseable {
         }
     }
 
-    /** Writes nothing if the znode is missing or belongs to another session: the next creation uses the data. */
+    /**
+     * Writes the desired data to the znode. Does nothing if the znode is missing or belongs to another session, because the next create
+     * uses the data.
+     */
     private CompletableFuture<Void> write(boolean skipIfEqual) {
         return currentState()
                 .thenCompose(found -> {
@@ -400,9 +412,9 @@ public final class PersistentNode implements AutoCloseable {
     private CompletableFuture<NodeData> currentState() {
         NodeData known;
         synchronized (this) {
-            known = own;
+            known = ownedZnode;
         }
-        if (isUnnamed() || (isOwned(known) && client.state().isConnected())) {
+        if (hasNoNameYet() || (isOwned(known) && client.state().isConnected())) {
             return RecipeFuture.completed(client, known);
         }
         return Retry.read(client, () -> client.getData(path));
@@ -410,7 +422,7 @@ public final class PersistentNode implements AutoCloseable {
 
     /** Deletes the znode if the current session owns it. Syncs first, in order to see a znode whose create response was lost. */
     private CompletableFuture<Void> deleteIfOwned() {
-        if (isUnnamed()) {
+        if (hasNoNameYet()) {
             return CompletableFuture.completedFuture(null);
         }
         long session = Znodes.sessionId(client);
@@ -432,8 +444,8 @@ public final class PersistentNode implements AutoCloseable {
                 });
     }
 
-    /** A sequential znode has no name until its first creation has completed. */
-    private boolean isUnnamed() {
+    /** Returns true if the znode is sequential and its first create has not completed, so that its name is not known yet. */
+    private boolean hasNoNameYet() {
         return template.mode().isSequential() && path.equals(template.path());
     }
 

@@ -18,8 +18,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One call of {@link Queue#put}. After a lost response, a missing item proves nothing, because a consumer may have removed it. So the
- * create is repeated only if no item has been added or removed since just before the create was sent.
+ * Executes one call of {@link Queue#put}. If the response to the create is lost and the item is not in the queue, the create may still have
+ * succeeded, because a consumer may have removed the item. The create is therefore repeated only if no item has been added or removed since
+ * just before the create was sent.
  *
  * <p>The steps run one after another, each started by the previous one.
  */
@@ -64,8 +65,8 @@ final class QueuePut {
     }
 
     /**
-     * Deletes the item if its sequence number has overflowed, because it would break the order. The delete requires version 0, which means
-     * that no consumer has claimed the item.
+     * Deletes the item if its sequence number has overflowed, because the item would break the order of the queue. The delete requires
+     * version 0, which means that no consumer has claimed the item.
      */
     private void onCreated(Created item) {
         if (!Sequence.hasOverflowed(item.name(), prefix.length())) {
@@ -104,8 +105,8 @@ final class QueuePut {
     }
 
     /**
-     * Repeats the create if the znode's children have not changed. The server deletes empty containers, so if the znode is missing, its
-     * parent shows whether it existed in the meantime.
+     * Repeats the create if the znode's children have not changed. The znode may be missing, because the server deletes empty containers.
+     * In that case the method checks the parent, whose {@code pzxid} shows whether the znode may have existed in the meantime.
      */
     private void repeatIfUnchanged(String znode, long zxidBefore, Throwable lost) {
         result.after(

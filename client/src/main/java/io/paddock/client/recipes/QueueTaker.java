@@ -32,20 +32,26 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * One call of {@link Queue#take} or {@link Queue.Item#doneAndTake}. The claim transaction alone decides which taker gets an item. The rules
- * below only keep takers from colliding, so a taker that ignores them, such as a client of an earlier release, does no harm.
+ * Executes one call of {@link Queue#take} or {@link Queue.Item#doneAndTake}. Such a call is a <i>taker</i>. A taker <i>claims</i> an item
+ * with a transaction that creates an ephemeral claim znode for the item. An item without a claim is <i>free</i>. A <i>collision</i> occurs
+ * if two takers try to claim the same item.
+ *
+ * <p>Only the claim transaction decides which taker gets an item. The rules below merely avoid collisions. A taker that ignores them, such
+ * as a client of an earlier release, does no harm.
  *
  * <ol>
- *   <li>A taker that finds a free item and no tickets claims the first free item.
- *   <li>Any other taker creates a ticket, an ephemeral sequential znode. Its rank is the number of older tickets.
- *   <li>The taker of rank r claims free item number r, counted from 0. The claim deletes the ticket in the same transaction, so the other
- *       takers keep their items. Only a collision shows that other takers are alive. Until then a taker claims the first free item, so a
- *       single consumer gets its items in order even if the ticket of a dead process remains.
- *   <li>If that item does not exist, the taker of rank 0 watches the items and the claims. Every other taker watches the ticket before its
- *       own.
+ *   <li>If there is a free item and no other taker is waiting, the taker claims the first free item.
+ *   <li>Otherwise the taker creates a <i>ticket</i>, an ephemeral sequential znode that marks the taker as waiting. The taker's <i>rank</i>
+ *       is the number of older tickets.
+ *   <li>The taker of rank r claims the free item at index r. The same transaction deletes its ticket, so every other taker still maps to
+ *       the same item. A taker applies this rule only after a collision, because only a collision proves that other takers are alive. Until
+ *       then it claims the first free item. A single consumer therefore gets the items in order, even if the ticket of a dead process
+ *       remains.
+ *   <li>If there is no item for a taker, it waits. The taker of rank 0 watches the items and the claims. Every other taker watches the
+ *       ticket before its own.
  *   <li>The ticket of a dead process stays until its session expires. So a taker also polls at long intervals, and then claims the first
- *       free item regardless of its rank. A taker whose predecessor has left also ignores its rank, so a dead taker does not block the
- *       takers after it.
+ *       free item regardless of its rank. A taker also ignores its rank when the preceding ticket is deleted, so a dead taker does not
+ *       block the takers after it.
  * </ol>
  *
  * <p>The steps run one after another, each started by the previous one. Any thread may cancel the result.
@@ -64,16 +70,19 @@ final class QueueTaker {
     /** Runs whenever the taker finds no item for itself and starts to wait. */
     private final Runnable onIdle;
 
-    /** The data of this taker's claim. The ephemeral owner does not identify a claim, because other takers may share the session. */
-    private final String mark = UUID.randomUUID().toString();
+    /**
+     * A unique ID, stored as the data of this taker's claim znode. The ephemeral owner does not identify a claim, because other takers may
+     * share the session.
+     */
+    private final String claimId = UUID.randomUUID().toString();
 
-    /** The session of this take, or 0 before the first response. */
+    /** The ID of the session in which this taker runs, or 0 before the first response. */
     private volatile long session;
 
-    /** Null while the taker has no ticket. */
+    /** This taker's ticket, or null if it has none. */
     private volatile Created ticket;
 
-    /** The future that ends the current wait; null before the first wait. */
+    /** Completing this future wakes the taker from its current wait. Null before the first wait. */
     private volatile CompletableFuture<Trigger> waiting;
 
     /** Why the taker reads the queue. */
@@ -97,8 +106,8 @@ final class QueueTaker {
     }
 
     /**
-     * Deletes the previous item and takes the next. If the next item is known and free, the claim's transaction also deletes the previous
-     * item. Otherwise the previous item is deleted first, and an ordinary take follows.
+     * Deletes the previous item and takes the next. If an earlier listing has shown the next item and it is still free, the claim
+     * transaction also deletes the previous item. Otherwise the previous item is deleted first, and the taker then follows the usual rules.
      */
     static CompletableFuture<Queue.Item> takeAfter(Queue.Item previous, Queue queue, Client client) {
         QueueTaker taker = new QueueTaker(queue, client, () -> {});
@@ -111,7 +120,7 @@ final class QueueTaker {
                 if (item == null || taker.taken.isDone()) {
                     taker.startAfter(previous);
                 } else {
-                    taker.exchange(previous, next, item);
+                    taker.claimAndDeletePrevious(previous, next, item);
                 }
             });
         }
@@ -120,13 +129,13 @@ final class QueueTaker {
 
     /** Returns the largest transaction that a claim of an item with this data can need. */
     static Transaction largestClaim(Queue queue, byte[] data) {
-        String mark = new UUID(0, 0).toString();
+        String claimId = new UUID(0, 0).toString();
         String number = Integer.toString(Integer.MIN_VALUE);
-        String name = "_c_" + mark + "-" + QueuePut.LABEL + number;
+        String name = "_c_" + claimId + "-" + QueuePut.LABEL + number;
         Transaction transaction = new Transaction();
-        transaction.create(NewNode.ephemeral(queue.claim(name)).data(mark));
+        transaction.create(NewNode.ephemeral(queue.claim(name)).data(claimId));
         transaction.setData(queue.item(name), data, 0);
-        transaction.delete(Znodes.join(queue.takers(), "_c_" + mark + "-" + TICKET_LABEL + number), 0);
+        transaction.delete(Znodes.join(queue.takers(), "_c_" + claimId + "-" + TICKET_LABEL + number), 0);
         return transaction;
     }
 
@@ -153,8 +162,8 @@ final class QueueTaker {
     }
 
     /**
-     * Reads a known item, so that a single consumer need not list the whole backlog for each item. Completes with null if the item is gone
-     * or claimed, or if other takers have tickets.
+     * Reads an item whose name is known from an earlier listing, so that a single consumer need not list the whole backlog for each item.
+     * Completes with null if the item is gone or claimed, or if other takers have tickets.
      */
     private CompletableFuture<NodeData> readIfFree(String name) {
         ReadBatch batch = new ReadBatch();
@@ -178,7 +187,7 @@ final class QueueTaker {
      * Claims an item and deletes the previous item in one transaction. After a lost response, the new claim shows whether the transaction
      * took effect.
      */
-    private void exchange(Queue.Item previous, String name, NodeData item) {
+    private void claimAndDeletePrevious(Queue.Item previous, String name, NodeData item) {
         Transaction transaction = new Transaction();
         addClaim(transaction, name, item);
         previous.addDeletes(transaction);
@@ -204,7 +213,7 @@ final class QueueTaker {
             if (failure != null && !Retry.is(failure, ErrorCode.NO_NODE)) {
                 throw Retry.unsettled(lost, failure);
             }
-            return found != null && found.text().equals(mark);
+            return found != null && found.text().equals(claimId);
         });
     }
 
@@ -222,14 +231,14 @@ final class QueueTaker {
                     List<String> free = without(all, claimed);
                     Created own = ticket;
                     int rank = own == null ? -1 : sortedTickets.indexOf(own.name());
-                    boolean alone = sortedTickets.size() == (rank < 0 ? 0 : 1);
-                    queue.remember(alone && claimed.isEmpty() ? all : List.of(), !alone);
+                    boolean noOtherTickets = sortedTickets.size() == (rank < 0 ? 0 : 1);
+                    queue.remember(noOtherTickets && claimed.isEmpty() ? all : List.of(), !noOtherTickets);
                     if (rank >= 0) {
                         choose(free, sortedTickets, rank, trigger);
                         return;
                     }
                     ticket = null;
-                    if (alone && !free.isEmpty()) {
+                    if (noOtherTickets && !free.isEmpty()) {
                         fetch(free.get(0));
                     } else {
                         createTicket();
@@ -366,7 +375,7 @@ final class QueueTaker {
 
     private Part<Created> addClaim(Transaction transaction, String name, NodeData item) {
         Part<Created> claim =
-                transaction.create(NewNode.ephemeral(queue.claim(name)).data(mark));
+                transaction.create(NewNode.ephemeral(queue.claim(name)).data(claimId));
         transaction.setData(queue.item(name), item.data(), item.version());
         return claim;
     }
@@ -379,14 +388,14 @@ final class QueueTaker {
     /** Determines whether the claim succeeded, after its response was lost. */
     private void findClaim(String name, NodeData item, Throwable lost) {
         readClaim(name).whenComplete((found, failure) -> {
-            if (failure == null && found.text().equals(mark)) {
+            if (failure == null && found.text().equals(claimId)) {
                 deliver(name, item, found.stat().ephemeralOwner());
             } else if (failure == null) {
                 onCollision();
             } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
                 claim(name, item);
             } else {
-                // A claim does not outlive its session.
+                // If the session has expired, the claim no longer exists, so the outcome is known.
                 fail(Retry.is(failure, ErrorCode.SESSION_EXPIRED) ? failure : Retry.unsettled(lost, failure));
             }
         });
@@ -424,7 +433,9 @@ final class QueueTaker {
         }
     }
 
-    /** Runs the next step unless the take has ended. A failure of either step fails the take. */
+    /**
+     * Passes the result of {@code step} to {@code next}, unless this taker has already completed. If either of them fails, the taker fails.
+     */
     private <T> void then(CompletableFuture<T> step, Consumer<T> next) {
         step.thenAccept(result -> {
                     if (!taken.isDone()) {
@@ -437,7 +448,10 @@ final class QueueTaker {
                 });
     }
 
-    /** The first request of a take fails if no connection is established in time. Later requests wait as long as the session is alive. */
+    /**
+     * Sends a read. A taker's first request fails if no connection is established in time. Later requests wait as long as the session is
+     * alive.
+     */
     private CompletableFuture<ReadBatchResult> read(ReadBatch batch, ToLongFunction<ReadBatchResult> size) {
         Supplier<CompletableFuture<ReadBatchResult>> read =
                 () -> queue.window().sendEstimated(() -> client.read(batch), size);
@@ -458,7 +472,7 @@ final class QueueTaker {
         return inSession(() -> Znodes.ensure(client, NewNode.container(container)));
     }
 
-    /** The server deletes empty containers, so a missing parent has no children. */
+    /** Returns the listed children. A missing parent counts as having no children, because the server deletes empty containers. */
     private static List<String> names(ReadBatchResult result, Part<List<String>> children) {
         return result.refusalOf(children) instanceof RefusedException.NoNode ? List.of() : result.of(children);
     }
@@ -481,8 +495,8 @@ final class QueueTaker {
     }
 
     /**
-     * Returns the sort key of a name. After an overflow, the number has a minus sign after the label's dash; such a name sorts last. A name
-     * without a number sorts first.
+     * Returns the sort key of a name. After the sequence counter has overflowed, the number is negative, so the name contains two dashes in
+     * a row. Such a name sorts last. A name without a number sorts first.
      */
     private static long position(String name) {
         int dashes = name.lastIndexOf("--");

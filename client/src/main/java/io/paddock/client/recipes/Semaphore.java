@@ -38,8 +38,8 @@ public final class Semaphore {
     }
 
     /**
-     * Returns a lock that takes this many leases, all or none, with each acquisition. Its token is greater than that of each earlier
-     * acquisition, whose holder may still hold its leases.
+     * Returns a lock that takes this many leases, all or none, with each acquisition. Each acquisition has a greater fencing token than
+     * every earlier acquisition. Unlike with an exclusive lock, the earlier holders may still hold their leases.
      *
      * @throws IllegalArgumentException if the count is below 1 or above the limit
      */

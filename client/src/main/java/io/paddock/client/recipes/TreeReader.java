@@ -26,12 +26,14 @@ import java.util.function.Supplier;
  */
 final class TreeReader {
 
-    /** Two batches fit into the window, and every server accepts a batch of this size. */
+    /**
+     * The maximum size of a batch of reads. Two batches fit into the {@link RequestWindow}, and every server accepts a batch of this size.
+     */
     private static final long BATCH_BYTES_MAX = RequestWindow.BYTES / 2;
 
     /**
-     * The lower bound of {@link #batchBytesMax}. A smaller batch fails only if a znode has just grown, which must not slow the cache down
-     * permanently.
+     * The lower bound of {@link #batchBytesMax}. A batch below this size is too large only if a znode has grown since its stat was read.
+     * Such a one-off failure must not slow the cache down permanently.
      */
     private static final long BATCH_BYTES_MIN = 8 << 10;
 
@@ -39,8 +41,8 @@ final class TreeReader {
     private final RequestWindow window;
 
     /**
-     * Reduced if a batch exceeds a limit of the client, such as {@code replyBytesMax}. Any thread may write it; a lost update costs a
-     * retry.
+     * The current size limit of a batch. It is reduced if a batch exceeds a limit of the client, such as {@code replyBytesMax}. Any thread
+     * may write this field. If a race loses an update, the only cost is another retry.
      */
     private volatile long batchBytesMax = BATCH_BYTES_MAX;
 
@@ -129,7 +131,7 @@ final class TreeReader {
 
     /**
      * Lists a znode's children; {@code children} is their approximate number. A retry starts at the first page, because the next server may
-     * offer no paging.
+     * not support paging.
      */
     CompletableFuture<List<String>> names(String path, int children) {
         return unlessRefused(() -> ChildReads.names(client, window, path, children), List.of());

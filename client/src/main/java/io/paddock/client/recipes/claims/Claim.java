@@ -15,10 +15,12 @@ import org.slf4j.LoggerFactory;
 /**
  * One acquisition of a lock, from the request to the release.
  *
- * <p>A claim waits until it is granted or fails. A claim that fails while it waits deletes its znodes. A granted claim that fails is lost,
- * and keeps its remaining znodes until its holder calls {@link #leave}, because the holder may still be using the protected resource.
+ * <p>A claim waits until it is granted, which means that it holds the lock, or until it fails. A claim that fails while it waits deletes
+ * its znodes. A claim that fails after it was granted is <i>lost</i>. A lost claim keeps its remaining znodes until its holder calls
+ * {@link #leave}, because the holder may still be using the protected resource.
  *
- * <p>Thread-safe. The client is the view from {@code Znodes.steps}, so the futures must not be passed to the application.
+ * <p>Thread-safe. The futures complete in the recipes' internal callback queue (see {@code Znodes.steps}), which must never block. They
+ * must therefore not be passed to the application.
  */
 public abstract class Claim {
 
@@ -51,7 +53,7 @@ public abstract class Claim {
         }
     }
 
-    /** A lock, on which claims can be started. */
+    /** A lock, viewed as a factory of claims. */
     public interface Source {
         Claim start(Request request);
 
@@ -129,7 +131,7 @@ public abstract class Claim {
         return current.copy();
     }
 
-    /** Calls {@link #leave} and logs any failure. For callers that do not wait for the result. */
+    /** Calls {@link #leave} and logs any failure. Intended for callers that do not wait for the result. */
     public final void leaveInBackground() {
         leave().exceptionally(failure -> {
             LOG.warn(
@@ -162,7 +164,7 @@ public abstract class Claim {
         });
     }
 
-    /** Makes this claim fail when one of its parts fails or is lost. */
+    /** Makes this claim fail if the given claim, which is a part of it, fails or is lost. */
     final void dependOn(Claim part) {
         then(part.granted(), done -> {});
         then(part.lost(), this::fail);

@@ -14,7 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Reads the znodes of a lock's holders and of an election's candidates. As in Curator, a candidate's name is the UTF-8 data of its znode. */
+/**
+ * Reads the znodes of contenders. A contender is a client that holds or waits for a lock, or a candidate in an election. As in Curator, a
+ * candidate's name is the UTF-8 data of its znode.
+ */
 public final class Contenders {
 
     private Contenders() {}
@@ -38,7 +41,7 @@ public final class Contenders {
                         .thenApply(all -> all.stream().map(NodeData::text).toList()));
     }
 
-    /** Returns the sequential names in the order of their numbers. */
+    /** Returns the names that have a sequence number, sorted by that number. */
     static List<String> inOrder(List<String> names) {
         return names.stream()
                 .filter(name -> Sequence.number(name) >= 0)

@@ -12,8 +12,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Distinguishes an application's sequential znodes below a lock from the contenders of an unknown library. A child is
- * data only if it is known to be persistent. An unreadable child may hold the lock, so it counts as a contender.
+ * Classifies the sequential children of a lock's znode. A child whose name has an unknown form is either application data or a contender,
+ * which holds or waits for the lock through another client library. A child counts as data only if it is known to be persistent. An
+ * unreadable child may hold the lock, so it counts as a contender.
  *
  * <p>Thread-safe.
  */
@@ -33,7 +34,8 @@ final class DataChildren {
     }
 
     /**
-     * Returns the names without those of data znodes. Sends no request if all names have a known form.
+     * Returns the names of the contenders, omitting the data znodes. Sends no request if all names have a form that a known lock library
+     * uses.
      *
      * @param names sequential children, in the order of their numbers
      */

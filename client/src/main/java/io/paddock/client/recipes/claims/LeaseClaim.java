@@ -14,12 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A claim on leases of a semaphore, using the protocol of Curator's {@code InterProcessSemaphoreV2}:
+ * One acquisition of leases of a semaphore. It uses the protocol of Curator's {@code InterProcessSemaphoreV2}:
  *
  * <ol>
  *   <li>Acquire the lock {@code <path>/locks}.
  *   <li>Create one znode for each lease under {@code <path>/leases}.
- *   <li>Wait until that parent has no more children than the limit.
+ *   <li>Wait until {@code <path>/leases} has no more children than the semaphore's limit.
  *   <li>Release the lock.
  * </ol>
  *
@@ -36,10 +36,10 @@ public final class LeaseClaim extends Claim {
     private final Request request;
     private final Place lock;
 
-    /** Elements are added under this object's monitor, and never after {@link #leave} has been called. */
+    /** The znodes of the leases. Elements are added under this object's monitor, and never after {@link #leave} has been called. */
     private final List<ZnodeClaim> leases = new CopyOnWriteArrayList<>();
 
-    /** The watcher on the leases; null before step 3. Written by callbacks, read by the thread that leaves. */
+    /** The watcher on the leases; null before step 3. Written by callbacks, read by the thread that calls {@link #leave}. */
     private volatile Wakeup wakeup;
 
     private LeaseClaim(Client client, String path, int count, int leasesMax, Request request) {
@@ -100,15 +100,17 @@ public final class LeaseClaim extends Claim {
         }
         Wakeup next = new Wakeup(client, this::list, parent);
         wakeup = next;
-        then(lock.read(() -> client.getChildren(parent, next)).exceptionallyCompose(this::explain), children -> {
-            if (isLeft() || decide(Set.copyOf(children.names()))) {
-                next.forget();
-            }
-        });
+        then(
+                lock.read(() -> client.getChildren(parent, next)).exceptionallyCompose(this::translateNoNode),
+                children -> {
+                    if (isLeft() || decide(Set.copyOf(children.names()))) {
+                        next.forget();
+                    }
+                });
     }
 
     /** Translates {@code NO_NODE} into the error for a deleted znode. If the parent is missing, the leases are gone too. */
-    private <T> CompletableFuture<T> explain(Throwable failure) {
+    private <T> CompletableFuture<T> translateNoNode(Throwable failure) {
         return CompletableFuture.failedFuture(Retry.is(failure, ErrorCode.NO_NODE) ? lock.gone() : failure);
     }
 

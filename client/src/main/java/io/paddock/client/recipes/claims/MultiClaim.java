@@ -9,8 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A claim on several locks, one after the other. The order is the caller's, as in Curator's {@code InterProcessMultiLock}: sorting the
- * locks would deadlock with a Curator client that has the same list.
+ * One acquisition of several locks, which are acquired one after the other. They are acquired in the order in which the caller has listed
+ * them, as in Curator's {@code InterProcessMultiLock}. Sorting the locks could cause a deadlock with a Curator client that uses the same
+ * list.
  *
  * <p>Thread-safe.
  */
@@ -19,7 +20,9 @@ public final class MultiClaim extends Claim {
     private final List<Source> locks;
     private final Request request;
 
-    /** Elements are added under this object's monitor, and never after {@link #leave} has been called. */
+    /**
+     * The claims on the individual locks. Elements are added under this object's monitor, and never after {@link #leave} has been called.
+     */
     private final List<Claim> parts = new CopyOnWriteArrayList<>();
 
     private MultiClaim(Client client, List<Source> locks, Request request) {

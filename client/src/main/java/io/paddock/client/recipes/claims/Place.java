@@ -15,8 +15,9 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
- * A place in a queue of ephemeral sequential znodes. It is granted when no conflicting znode has a lower number. A waiter watches only the
- * nearest conflicting znode, so the number of requests for a handover does not depend on the number of waiters.
+ * One contender's place in the queue of a lock or an election. The queue consists of ephemeral sequential znodes, one for each contender. A
+ * place is granted, and its contender holds the lock or leads, when no conflicting znode has a lower number. A waiter watches only the
+ * nearest conflicting znode, so the number of requests needed to pass the lock on does not depend on the number of waiters.
  *
  * <p>A waiter lists the queue again after each wake-up and never reuses an earlier list. A Curator writer that downgrades its lock adds
  * a read znode with the number of its write znode, so a new znode can appear ahead of a waiter.
@@ -36,12 +37,14 @@ public final class Place extends ZnodeClaim {
     private final BooleanSupplier waits;
 
     /**
-     * The children just after the first attempt to create the znode, or an empty list if they were not listed. The future never fails. Null
-     * once used.
+     * The result of the listing that was sent right after the first attempt to create the znode, or an empty list if there is no such
+     * result. The future never fails. The field is set to null after use.
      */
     private CompletableFuture<List<String>> earlyList;
 
-    /** The watcher on the preceding znode; null before the first wait. Written by callbacks, read by the thread that leaves. */
+    /**
+     * The watcher on the preceding znode; null before the first wait. Written by callbacks, read by the thread that calls {@link #leave}.
+     */
     private volatile Wakeup wakeup;
 
     /** The kind of contender. The labels in the znode names are the same as in Curator. */
@@ -60,9 +63,9 @@ public final class Place extends ZnodeClaim {
         }
 
         /**
-         * Returns whether a contender of this kind has to wait for an older child with the given name. A sequential child of unknown form
-         * counts as an exclusive contender, because it may be the lock of another library. The caller excludes the application's data
-         * znodes with {@link DataChildren}.
+         * Returns whether a contender of this kind has to wait for an older child with the given name. A sequential child whose name has an
+         * unknown form counts as an exclusive contender, because it may be the lock of another library. The caller excludes the
+         * application's data znodes with {@link DataChildren}.
          */
         boolean conflictsWith(String name) {
             if (Sequence.number(name) < 0) {
@@ -98,7 +101,7 @@ public final class Place extends ZnodeClaim {
             };
         }
 
-        /** Whether the name alone shows that the child belongs to a lock or an election. */
+        /** Returns whether the name alone shows that the child belongs to a lock or an election. */
         static boolean isKnown(String name) {
             return of(name) != null || OTHER_LIBRARY.matcher(name).matches();
         }
@@ -128,7 +131,7 @@ public final class Place extends ZnodeClaim {
                 : CompletableFuture.completedFuture(List.of());
     }
 
-    /** Joins the queue of a lock. The first listing is sent right after the create, so a free lock takes one round trip. */
+    /** Joins the queue of a lock. The first listing is sent right after the create, so acquiring a free lock takes one round trip. */
     static Place ofLock(Client client, String parent, Kind kind, Request request) {
         Place place = new Place(client, parent, kind, request.bytes(), request.waits(), true);
         place.start();
@@ -137,7 +140,7 @@ public final class Place extends ZnodeClaim {
 
     /**
      * Joins the queue of an election. The first listing is sent after the request that watches the candidate's znode. Otherwise a candidate
-     * that may not read its own znode would be elected and deposed in a loop.
+     * without permission to read its own znode would repeatedly win and then lose the leadership.
      */
     public static Place ofCandidate(Client client, String parent, Kind kind, String name) {
         Place place = new Place(client, parent, kind, name.getBytes(StandardCharsets.UTF_8), () -> true, false);
@@ -162,7 +165,7 @@ public final class Place extends ZnodeClaim {
     @Override
     void onCreated() {
         if (Sequence.hasOverflowed(znode().name(), Sequence.MARK_LENGTH + kind.label.length())) {
-            throw Sequence.overflow(parent); // Each new znode would seem to be the first.
+            throw Sequence.overflow(parent); // Each new znode would seem to be first in the queue.
         }
         CompletableFuture<List<String>> early = earlyList;
         earlyList = null; // Otherwise each waiter in a long queue would retain its own list.
@@ -228,7 +231,7 @@ public final class Place extends ZnodeClaim {
         }
     }
 
-    /** Uses getData because, unlike exists, it leaves no watch behind if the znode is gone. */
+    /** Watches the preceding contender's znode. Uses getData because, unlike exists, it leaves no watch behind if the znode is gone. */
     private void waitFor(String path) {
         Wakeup next = new Wakeup(client, this::list, path);
         wakeup = next;

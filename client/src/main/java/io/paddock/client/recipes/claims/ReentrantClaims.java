@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Makes a lock reentrant: all acquisitions of one thread share one claim on the lock, and the lock is released when the last of them ends.
+ * Makes a lock reentrant: all acquisitions of one thread share one {@link Claim} on the underlying lock. That lock is released when the
+ * thread has released all its acquisitions.
  *
  * <p>Thread-safe. The monitor guards {@link #holds} and the changes to each hold's entries.
  */
@@ -67,7 +68,7 @@ public final class ReentrantClaims implements Claim.Source {
         return true;
     }
 
-    /** One acquisition. */
+    /** One acquisition by a thread. It shares the underlying claim with the thread's other acquisitions. */
     private final class Entry extends Claim {
 
         private final Hold hold;

@@ -16,8 +16,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * A claim that consists of one ephemeral sequential znode. It watches the znode, and fails when the session ends or another client
- * deletes the znode. Unless a subclass sets a further condition, it is granted when the znode exists.
+ * A lock acquisition ({@link Claim}) that consists of one ephemeral sequential znode. It watches the znode, and fails when the session
+ * expires or is closed, or when another client deletes the znode. Unless a subclass sets a further condition, it is granted when the znode
+ * exists.
  *
  * <p>Thread-safe.
  */
@@ -38,7 +39,7 @@ public class ZnodeClaim extends Claim {
 
     final void start() {
         then(creation, created -> {
-            watch(); // First, so that a refused watch fails the claim before the next response can grant it.
+            watch(); // Must be first, so that a refused watch fails the claim before it can be granted.
             onCreated();
         });
     }
@@ -52,7 +53,10 @@ public class ZnodeClaim extends Claim {
         return creation.join();
     }
 
-    /** Returns the zxid of the creation. Unlike the sequence number, it does not restart when the parent is deleted. */
+    /**
+     * Returns the fencing token, which is the zxid that created the znode. Unlike the sequence number, it does not restart when the parent
+     * is deleted.
+     */
     public final long token() {
         return znode().stat().czxid();
     }
@@ -76,7 +80,10 @@ public class ZnodeClaim extends Claim {
         return Znodes.deleteMarked(client, creation);
     }
 
-    /** Repeats a read until a response arrives. Fails if the znode's session ends, even if the read succeeds in the next session. */
+    /**
+     * Repeats a read until a response arrives. Fails if the session that owns the znode expires, even if the read succeeds in the next
+     * session.
+     */
     final <T> CompletableFuture<T> read(Supplier<CompletableFuture<T>> request) {
         return Retry.inSession(client, znode().stat().ephemeralOwner(), request).handle((result, failure) -> {
             if (failure == null ? !isSameSession() : Retry.is(failure, ErrorCode.SESSION_EXPIRED)) {

@@ -1,6 +1,6 @@
 /**
- * The acquisition protocols of locks, semaphores and elections. A {@link Place} is one contender's sequential znode, {@link Contenders}
- * orders them, and a {@link Claim} is one acquisition.
+ * The acquisition protocols of locks, semaphores and elections. A {@link Claim} is one acquisition. A {@link Place} is one contender's
+ * sequential znode in the queue of a lock or an election. {@link Contenders} reads and sorts those znodes.
  *
  * <p><b>Uses:</b> {@code recipes.support}, {@code client}, {@code compound}, {@code common}.
  *

@@ -133,7 +133,7 @@ public final class ImmutableTreeMap<V> extends AbstractMap<String, V> {
                 : balanced(node.entry, node.left, insert(node.right, entry));
     }
 
-    /** The key must be present. */
+    /** Returns the subtree without the key, which must be present. */
     private static <V> Node<V> delete(Node<V> node, String key) {
         int order = key.compareTo(node.entry.getKey());
         if (order != 0) {

@@ -101,7 +101,7 @@ public final class Json {
     private void skipScalar() {
         if (text.startsWith("\"", position)) {
             readString();
-        } else if (!skipWord("null") && !skipWord("true") && !skipWord("false")) {
+        } else if (!skipLiteral("null") && !skipLiteral("true") && !skipLiteral("false")) {
             skipOneOf("-");
             if (!skipOneOf("0")) {
                 skipDigits("a value");
@@ -155,9 +155,9 @@ public final class Json {
         return text.charAt(position++);
     }
 
-    private void skipDigits(String what) {
+    private void skipDigits(String expectation) {
         if (!skipAllOf("0123456789")) {
-            throw expected(what);
+            throw expected(expectation);
         }
     }
 
@@ -177,8 +177,8 @@ public final class Json {
         return advanceIf(position < text.length() && characters.indexOf(text.charAt(position)) >= 0, 1);
     }
 
-    private boolean skipWord(String word) {
-        return advanceIf(text.startsWith(word, position), word.length());
+    private boolean skipLiteral(String literal) {
+        return advanceIf(text.startsWith(literal, position), literal.length());
     }
 
     private boolean accept(char token) {
@@ -204,7 +204,7 @@ public final class Json {
         }
     }
 
-    private IllegalArgumentException expected(String what) {
-        return new IllegalArgumentException("invalid JSON at character " + position + ": expected " + what);
+    private IllegalArgumentException expected(String expectation) {
+        return new IllegalArgumentException("invalid JSON at character " + position + ": expected " + expectation);
     }
 }

@@ -14,12 +14,15 @@ import java.util.Deque;
  */
 public final class Notifier {
 
-    /** How long the application's callbacks may delay the notification of a loss, or a grant that a thread is waiting for. */
+    /**
+     * How long the application's callbacks may delay the notification that a lock or leadership is lost. The same limit applies to a thread
+     * that is waiting to be notified that it has acquired a lock.
+     */
     static final long DELAY_MS_MAX = 100;
 
     private final RecipeSupport support;
 
-    /** Guarded by this, like the field below. */
+    /** The notifications that have not run yet. This field and the field below are guarded by this. */
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
     private boolean running;

@@ -4,12 +4,14 @@ import io.paddock.client.DidNotHappenException;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 
-/** The number that the server appends to the name of a sequential znode. It comes from a signed 32-bit counter of the parent. */
+/**
+ * Parses the number that the server appends to the name of a sequential znode. The number comes from a signed 32-bit counter of the parent.
+ */
 public final class Sequence {
 
     public static final int DIGITS = 10;
 
-    /** The length of {@code _c_<uuid>-}, with which a protected name starts. */
+    /** The length of the unique prefix {@code _c_<uuid>-}, by which a client finds its znode after a lost response to a create. */
     public static final int MARK_LENGTH = "_c_".length() + 36 + "-".length();
 
     private Sequence() {}

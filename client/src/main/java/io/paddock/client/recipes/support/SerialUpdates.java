@@ -26,7 +26,7 @@ public final class SerialUpdates {
 
     private final Client client;
 
-    /** Guarded by this, like the field below. */
+    /** The updates that have not started yet. This field and the field below are guarded by this. */
     private final Deque<Update> waiting = new ArrayDeque<>();
 
     private boolean running;
@@ -52,7 +52,10 @@ public final class SerialUpdates {
         return update.result();
     }
 
-    /** Loops instead of recursing, because every update of a closed client fails at once. */
+    /**
+     * Runs the waiting updates. It loops instead of recursing, because all updates of a closed client fail immediately, which could
+     * overflow the stack.
+     */
     private void run() {
         for (Update update = next(); update != null; update = next()) {
             CompletableFuture<Stat> result = update.result();
@@ -67,7 +70,10 @@ public final class SerialUpdates {
         }
     }
 
-    /** In an outage, the waiting updates fail together. Otherwise each would wait for a connection separately. */
+    /**
+     * Fails an update. If the client could not connect, all waiting updates fail too. Otherwise each of them would wait for its own
+     * connection timeout.
+     */
     private boolean fail(CompletableFuture<Stat> result, Throwable failure) {
         List<Update> others = new ArrayList<>();
         if (failure instanceof DidNotHappenException e && e.is(ErrorCode.CONNECTION_LOSS)) {
