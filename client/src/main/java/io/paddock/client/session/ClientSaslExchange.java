@@ -19,12 +19,13 @@ final class ClientSaslExchange {
     interface Line {
         void send(byte[] token);
 
+        /** Called when authentication has succeeded. */
         void loggedIn();
 
         /**
          * Called if authentication has failed.
          *
-         * @param why the reason, as a clause for an error message
+         * @param why the reason, worded for insertion into an error message
          */
         void refused(String why);
     }
@@ -34,13 +35,13 @@ final class ClientSaslExchange {
         byte[] compute() throws SaslException;
     }
 
-    private final SaslLogin login;
+    private final SaslLogin credentials;
     private final Line connection;
     private final Executor blockingPool;
     private final Executor ioThread;
     /**
-     * Created and used by threads of {@link #blockingPool}, one at a time. Each step is handed over through the I/O thread, which ensures
-     * visibility.
+     * The client side of the SASL mechanism. Created and used by threads of {@link #blockingPool}, one at a time. The I/O thread submits
+     * each computation after the previous one has finished, which ensures visibility.
      */
     private SaslInitiator initiator;
 
@@ -48,11 +49,11 @@ final class ClientSaslExchange {
     private boolean challenged;
 
     /**
-     * @param blockingPool runs the steps, which may block
+     * @param blockingPool computes the tokens, which may block
      * @param ioThread runs tasks on the I/O thread
      */
-    ClientSaslExchange(SaslLogin login, Line connection, Executor blockingPool, Executor ioThread) {
-        this.login = login;
+    ClientSaslExchange(SaslLogin credentials, Line connection, Executor blockingPool, Executor ioThread) {
+        this.credentials = credentials;
         this.connection = connection;
         this.blockingPool = blockingPool;
         this.ioThread = ioThread;
@@ -60,7 +61,7 @@ final class ClientSaslExchange {
 
     void begin(InetSocketAddress server) {
         runStep(() -> {
-            initiator = login.begin(server);
+            initiator = credentials.begin(server);
             return initiator.first();
         });
     }
@@ -73,7 +74,7 @@ final class ClientSaslExchange {
                     ? "the user is unknown or the password is wrong"
                     : "the server does not accept passwords, perhaps only Kerberos";
             connection.refused(
-                    "the server rejected the SASL login by " + initiator.mechanism() + " with " + login + ": "
+                    "the server rejected the SASL login by " + initiator.mechanism() + " with " + credentials + ": "
                             + (byPassword ? passwordProblem : "the Kerberos ticket was not accepted")
                             + ". See the server's log");
         } else if (code != 0) {
@@ -81,7 +82,7 @@ final class ClientSaslExchange {
         } else if (initiator.isComplete()) {
             connection.loggedIn();
         } else if (token == null) {
-            connection.refused("the server did not complete the SASL login with " + login
+            connection.refused("the server did not complete the SASL login with " + credentials
                     + ": SASL is not configured there, or authentication failed and the server allows that"
                     + " (allowSaslFailedClients)");
         } else {
@@ -96,15 +97,15 @@ final class ClientSaslExchange {
             try {
                 token = step.compute();
             } catch (SaslException | RuntimeException refused) {
-                String why = SaslFailure.reason(refused).replace("JAAS login failed for " + login + ": ", "");
-                ioThread.execute(() -> connection.refused("the SASL login with " + login + " failed: " + why));
+                String why = SaslFailure.reason(refused).replace("JAAS login failed for " + credentials + ": ", "");
+                ioThread.execute(() -> connection.refused("the SASL login with " + credentials + " failed: " + why));
                 return;
             }
-            ioThread.execute(() -> onStep(token));
+            ioThread.execute(() -> onTokenComputed(token));
         });
     }
 
-    private void onStep(byte[] token) {
+    private void onTokenComputed(byte[] token) {
         if (token != null) {
             connection.send(token);
         } else if (initiator.isComplete()) {

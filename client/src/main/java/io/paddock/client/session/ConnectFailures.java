@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Logs a warning when connection attempts have failed on all servers, at most once in 30 s. One unreachable server among working ones is
- * normal.
+ * Logs a warning when connection attempts have failed on all servers, at most once in 30 s. A single unreachable server causes no warning,
+ * because that is normal while other servers work.
  *
  * <p>Owned by the I/O thread.
  */
@@ -19,7 +19,7 @@ final class ConnectFailures {
     private final Map<Server, String> causes = new LinkedHashMap<>();
     private int attempts;
 
-    /** Null before the first warning. */
+    /** The time of the last warning, in ms; null before the first warning. */
     private Long warnedMs;
 
     ConnectFailures(Consumer<String> log) {

@@ -8,8 +8,8 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which server a session connects to, and when. There is at most one {@link Link} at a time; between links a timer waits for the next
- * attempt.
+ * Decides which server a session connects to, and when. A {@link Link} is one connection attempt and, if the attempt succeeds, the
+ * resulting connection. At most one exists at a time. After it closes, a timer starts the next attempt.
  *
  * <p>Owned by the I/O thread.
  */
@@ -27,19 +27,19 @@ final class Connector {
     private final SessionIdentity identity;
     private final Servers servers;
 
-    /** Null between attempts. */
-    private Link link;
+    /** The current connection or connection attempt; null between attempts. */
+    private Link connection;
 
     private long connectedMs;
 
-    /** True from the moment the client leaves a server on purpose until the attempt on the next server has ended. */
-    private boolean moving;
+    /** True while the client is switching servers on purpose, until the attempt to connect to the next server has succeeded or failed. */
+    private boolean switchingServer;
 
     private String lastFailure = "no connection attempt has finished yet";
     private ScheduledFuture<?> nextAttempt;
 
-    /** Null unless the client is connected to a read-only server. */
-    private WriterSearch writerSearch;
+    /** The search for a server that accepts writes; null unless the client is connected to a read-only server. */
+    private WriterSearch writableServerSearch;
 
     Connector(Session session, ClientOptions options, SessionIdentity identity) {
         this.session = session;
@@ -48,13 +48,13 @@ final class Connector {
         this.servers = new Servers(options.connectString().servers(), new SplittableRandom(), PAUSE_MS_MAX);
     }
 
-    /** Returns null between attempts. */
+    /** Returns the current connection or connection attempt, or null between attempts. */
     Link link() {
-        return link;
+        return connection;
     }
 
     boolean isOpen() {
-        return link != null && link.isOpen();
+        return connection != null && connection.isOpen();
     }
 
     String lastFailure() {
@@ -63,7 +63,7 @@ final class Connector {
 
     /** Cancels a planned switch to another server. Returns false if the client has no connection and does not expect one soon. */
     boolean tryStay() {
-        return moving || (link != null && link.stay());
+        return switchingServer || (connection != null && connection.stay());
     }
 
     int serverCount() {
@@ -71,12 +71,12 @@ final class Connector {
     }
 
     void attempt() {
-        // If there is only one server, it may have just started and may ignore early connections. The session must
-        // survive that.
+        // A resumable session gets several attempts even if there is only one server. That server may have just
+        // restarted and may ignore early connections, and the session must survive that.
         int attempts = Math.max(servers.count(), identity.isResumable() ? ATTEMPTS_MIN : 1);
         long limitMs = Math.max(identity.timeoutMs() / attempts, ATTEMPT_MS_MIN);
-        link = new Link(session, servers.next(), Session.nowMs() + limitMs);
-        link.start();
+        connection = new Link(session, servers.next(), Session.nowMs() + limitMs);
+        connection.start();
     }
 
     /** Schedules the next attempt. {@code wasOpen} is true if the last attempt had established a connection. */
@@ -86,7 +86,7 @@ final class Connector {
     }
 
     void onConnected(boolean readOnly) {
-        moving = false;
+        switchingServer = false;
         servers.onConnected();
         connectedMs = Session.nowMs();
         if (readOnly) {
@@ -94,50 +94,50 @@ final class Connector {
         }
     }
 
-    /** Handles a closed link. Returns false if the link has already been replaced. */
+    /** Handles a closed connection. Returns false if it is no longer the current connection. */
     boolean onClosed(Link from, String why) {
-        if (!from.equals(link)) {
+        if (!from.equals(connection)) {
             return false;
         }
         stop();
-        moving = from.isLeft();
+        switchingServer = from.isLeft();
         lastFailure = from.server() + ": " + why;
         return true;
     }
 
-    /** Stops connecting, and forgets the link without closing it. */
+    /** Stops connecting, and drops the reference to the current connection without closing it. */
     void stop() {
-        link = null;
+        connection = null;
         if (nextAttempt != null) {
             nextAttempt.cancel(false);
         }
-        if (writerSearch != null) {
-            writerSearch.stop();
-            writerSearch = null;
+        if (writableServerSearch != null) {
+            writableServerSearch.stop();
+            writableServerSearch = null;
         }
     }
 
     /** Replaces the server list, and switches to another server if the connected server is not in the new list. */
     void updateServers(ConnectString update) {
         servers.replace(update.servers());
-        if (link != null && !servers.contains(link.server())) {
-            link.leave("the server is no longer in the list");
+        if (connection != null && !servers.contains(connection.server())) {
+            connection.leave("the server is no longer in the list");
         }
     }
 
-    /** Prefers these servers from now on, but keeps a working connection. */
+    /** Tries the given ensemble members first on future connection attempts. Does not close the current connection. */
     void followMembers(ConnectString members) {
         servers.follow(members.servers());
     }
 
     private void searchWritableServer() {
-        writerSearch = WriterSearch.start(session.loop(), options, servers, this::moveTo);
+        writableServerSearch = WriterSearch.start(session.loop(), options, servers, this::moveTo);
     }
 
     private void moveTo(Server server) {
         if (servers.contains(server)) {
             servers.prefer(server);
-            link.leave("another server accepts writes");
+            connection.leave("another server accepts writes");
         } else {
             searchWritableServer(); // The server has been removed from the list.
         }

@@ -25,11 +25,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends the requests of a session in the order of the calls, holds them while there is no connection, and applies the {@link RetryPolicy}.
+ * Sends the requests of a session in the order in which they were submitted, queues them while there is no connection, and applies the
+ * {@link RetryPolicy}. A {@link Call} is one request together with the future of its result.
  *
  * <p>A write is sent again only if neither it nor any later write was executed. The client knows this if a server has throttled the write,
- * or has reported it to {@link LostWrites} as not executed. The executed writes are therefore in the order of the calls, with gaps where
- * the caller got an exception.
+ * or has reported it to {@link LostWrites} as not executed. The executed writes are therefore in submission order. A write can be missing
+ * from that order only if its caller got an exception.
  *
  * <p>Owned by the I/O thread.
  */
@@ -46,14 +47,14 @@ final class Dispatcher {
     /** Null if the client has no retry policy. */
     private final RetryPolicy policy;
 
-    /** Null while the session has no connection. Written by the I/O thread, read by any thread. */
-    private volatile Link link;
+    /** The current connection, or null if there is none. Written by the I/O thread, read by any thread. */
+    private volatile Link connection;
 
-    /** Null unless a retry is backing off. Nothing is sent meanwhile. */
+    /** The timer for the pause before a retry, or null. Nothing is sent during that pause. */
     private ScheduledFuture<?> backoff;
 
-    private long lastAccepted;
-    private long lastSent;
+    private long lastAcceptedOrder;
+    private long lastSentOrder;
 
     /** True once closeSession has been sent. No request may follow it. */
     private boolean closeSent;
@@ -70,7 +71,7 @@ final class Dispatcher {
 
     /** Sends the call, or queues it. The caller flushes with {@link #pump}. */
     void accept(Call<?> call, long nowMs) {
-        call.order = ++lastAccepted;
+        call.order = ++lastAcceptedOrder;
         call.waitUntilMs = nowMs + waitMs;
         if (waiting.isEmpty() && isSendable()) {
             send(call);
@@ -84,15 +85,15 @@ final class Dispatcher {
         while (!waiting.isEmpty() && isSendable()) {
             send(waiting.remove());
         }
-        if (link != null && link.isOpen()) {
-            link.flush();
+        if (connection != null && connection.isOpen()) {
+            connection.flush();
         }
         callbacks.publish();
     }
 
     /** Returns whether the connected server is known not to support this ClickHouse Keeper operation. May be called from any thread. */
     boolean lacks(OpCode op) {
-        Link current = link;
+        Link current = connection;
         return current != null && current.features().lacks(op);
     }
 
@@ -101,7 +102,7 @@ final class Dispatcher {
     }
 
     private boolean isSendable() {
-        return link != null && link.isSendable() && backoff == null && lostWrites.isEmpty();
+        return connection != null && connection.isSendable() && backoff == null && lostWrites.isEmpty();
     }
 
     private void send(Call<?> call) {
@@ -110,13 +111,13 @@ final class Dispatcher {
             return;
         }
         OpCode op = call.request().op();
-        Path probe = link.features().probeFor(op);
+        Path probe = connection.features().probeFor(op);
         if (probe != null) {
             waiting.putBack(call);
-            probe(link, probe);
+            probe(connection, probe);
             return;
         }
-        if (!link.features().offers(op) && settleUnsupported(call)) {
+        if (!connection.features().offers(op) && settleUnsupported(call)) {
             return;
         }
         if (call.request() instanceof AddWatch add) {
@@ -125,14 +126,14 @@ final class Dispatcher {
             credentials.add(new Credential(auth.scheme(), auth.auth()));
             ledger().onCredentialsAdded();
         }
-        lastSent = Math.max(lastSent, call.order);
+        lastSentOrder = Math.max(lastSentOrder, call.order);
         closeSent |= op == OpCode.CLOSE_SESSION;
-        link.send(call);
+        connection.send(call);
     }
 
     /**
-     * Fails a call that the server does not support. Returns false for a first page of children, which the link sends as a plain
-     * getChildren instead.
+     * Fails a call that the server does not support, and returns true. For a request for the first page of children, it returns false
+     * without failing the call, because the connection then sends a plain getChildren instead.
      */
     private boolean settleUnsupported(Call<?> call) {
         if (!(call.request() instanceof GetChildrenPage page)) {
@@ -142,7 +143,7 @@ final class Dispatcher {
         } else {
             call.settleUnsent(
                     ErrorCode.CONNECTION_LOSS,
-                    "the client has reconnected to " + link.server()
+                    "the client has reconnected to " + connection.server()
                             + ", which offers no paging; start the listing again");
         }
         return true;
@@ -162,7 +163,7 @@ final class Dispatcher {
                 to.features().onProbed(path, null);
                 if (code != ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code()) {
                     pump();
-                } else if (!waiting.isEmpty()) { // The waiting request would have got this error.
+                } else if (!waiting.isEmpty()) { // The waiting request would get the same error.
                     waiting.remove().settle(code, 0, null, watches.table());
                 }
                 return null;
@@ -173,11 +174,11 @@ final class Dispatcher {
     }
 
     /**
-     * Restores the credentials, the watches and a lost sync on a new connection, and queries the results of the lost writes. The caller
-     * continues with {@link #pump}.
+     * Prepares a new connection. It sends the credentials and the watches again, repeats a sync that got no response, and queries the
+     * results of the writes whose responses were lost. The caller must then call {@link #pump}.
      */
     void onConnected(Link to, long lastZxid) {
-        link = to;
+        connection = to;
         for (Credential credential : credentials) {
             to.sendAuth(new Auth(0, credential.scheme(), credential.auth()));
         }
@@ -193,20 +194,21 @@ final class Dispatcher {
         if (call.request() instanceof AddWatch add) {
             watches.onAddAnswered(add);
         }
-        boolean repeatable = code == ErrorCode.THROTTLED_OP.code() && (mayRunLate(call.op()) || call.order == lastSent);
+        boolean repeatable =
+                code == ErrorCode.THROTTLED_OP.code() && (mayBeReordered(call.op()) || call.order == lastSentOrder);
         if (!repeatable || !tryRetry(call)) {
-            call.settle(code, zxid, body, watches.table(), closeSent ? null : link);
+            call.settle(code, zxid, body, watches.table(), closeSent ? null : connection);
         }
     }
 
     /** Returns whether the operation may be retried after later calls. A late addWatch or removeWatches could undo a later call. */
-    private static boolean mayRunLate(OpCode op) {
+    private static boolean mayBeReordered(OpCode op) {
         return op.kind() == OpCode.Kind.READ && op != OpCode.ADD_WATCH && op != OpCode.REMOVE_WATCHES;
     }
 
     /** Fails or retries the calls that got no response. */
     void onDisconnected(Link from, ErrorCode error, String why) {
-        link = null;
+        connection = null;
         watches.onConnectionLost();
         lostWrites.onDisconnected(why);
         for (Call<?> call : from.takePending()) {
@@ -214,11 +216,12 @@ final class Dispatcher {
                 continue;
             }
             waiting.noteLost(call);
-            // A multiRead whose response is too large for the server would close every connection until the deadline.
-            boolean suspect = call.wasLost && call.op() == OpCode.MULTI_READ;
+            // A server may close the connection if the response to a multiRead is too large. Retry a lost multiRead
+            // only once, or it could break every new connection until its deadline.
+            boolean mayBeTooLarge = call.wasLost && call.op() == OpCode.MULTI_READ;
             call.wasLost = true;
             boolean isRead = call.op().kind() == OpCode.Kind.READ || call.op() == OpCode.SYNC;
-            if (error != ErrorCode.CONNECTION_LOSS || !isRead || suspect || !tryRetry(call)) {
+            if (error != ErrorCode.CONNECTION_LOSS || !isRead || mayBeTooLarge || !tryRetry(call)) {
                 call.settleUnknown(error, why);
             }
         }
@@ -252,10 +255,10 @@ final class Dispatcher {
         }
     }
 
-    /** Fails the calls whose deadline has passed. {@code lastFailure} says why there is no connection. */
+    /** Fails the calls whose deadline has passed. {@code lastFailure} is the reason why there is no connection. */
     void failOverdue(long nowMs, String lastFailure) {
         String why = "no connection came up within " + waitMs + " ms. The last failure: " + lastFailure;
-        if (link == null) { // A connection that the client is leaving still gets its responses.
+        if (connection == null) { // While switching servers, the old connection still delivers responses.
             lostWrites.failOverdue(nowMs, why);
         }
         while (waiting.hasOverdue(nowMs)) {
@@ -263,7 +266,10 @@ final class Dispatcher {
         }
     }
 
-    /** Fails all calls when the session has ended. No call is carried into the next session, in which its caller may no longer hold a lock. */
+    /**
+     * Fails all calls because the session has expired or was closed. No call is retried in the next session, because its caller may rely on
+     * a lock that was lost with the old session.
+     */
     void failAll(ErrorCode error, String why) {
         cancelBackoff();
         lostWrites.failAll(error, why);

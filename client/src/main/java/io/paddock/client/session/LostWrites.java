@@ -13,20 +13,24 @@ import io.paddock.common.tracking.WriteLedger;
 import io.paddock.common.wire.WireInput;
 
 /**
- * Queries the next server for the results of the writes whose responses were lost when a connection broke, and completes or requeues their
- * calls (client protocol, section 3.12). The {@link WriteLedger} makes the decisions.
+ * Resolves lost writes, which are writes whose responses were lost when a connection broke. After reconnecting, it queries the server for
+ * the result of each such write, and then completes the call or queues it to be sent again (client protocol, section 3.12). The
+ * {@link WriteLedger} decides which writes may be sent again.
  *
  * <p>A part of the {@link Dispatcher}. Owned by the I/O thread.
  */
 final class LostWrites {
 
     /**
-     * A write fails after this many lost attempts. A server closes the connection if a request is too large, and resending such a request
-     * until its deadline would block the whole client.
+     * A write fails once this many connections have broken without executing it. A server closes the connection if a request is too large,
+     * and resending such a request until its deadline would block the whole client.
      */
     private static final int LOSSES_MAX = 3;
 
-    /** A server that has just received a snapshot does not know earlier results, but another server may. Each attempt costs a reconnect. */
+    /**
+     * The maximum number of additional servers to query. A server that has just received a snapshot does not know the results of earlier
+     * writes, but another server may know them. Each additional query costs a reconnect.
+     */
     private static final int OTHER_SERVERS_MAX = 2;
 
     private final WriteLedger<Call<?>> ledger = new WriteLedger<>(this::sendAgain, this::skip);
@@ -42,7 +46,7 @@ final class LostWrites {
     private int abandonedConnections;
 
     /** The latest connection that was closed for that purpose. Its remaining responses are ignored. */
-    private Link abandoned;
+    private Link abandonedConnection;
 
     /** The error code for the calls that are currently being failed. */
     private ErrorCode error = ErrorCode.CONNECTION_LOSS;
@@ -70,34 +74,37 @@ final class LostWrites {
         ledger.onDisconnected();
     }
 
-    /** Must be called after the credentials and watches are sent, because a watch event must arrive before any result that shows its change. */
+    /**
+     * Queries the results of the lost writes. Must be called after the credentials and watches are sent, because a watch event must arrive
+     * before any result that shows its change.
+     */
     void onConnected(Link to) {
         if (!to.tracksWrites()) {
             failAll(ErrorCode.CONNECTION_LOSS, to.server() + " does not report the results of writes");
             return;
         }
         for (GetWriteResult query : ledger.questions()) {
-            to.send(new Call<>(callbacks, query.op(), null, query, new Report(to), () -> {}));
+            to.send(new Call<>(callbacks, query.op(), null, query, new ResultReader(to), () -> {}));
         }
     }
 
     /** Reads the response to the query about the oldest lost write. */
-    private final class Report implements ReplyReader<Void> {
+    private final class ResultReader implements ReplyReader<Void> {
         private final Link from;
 
-        private Report(Link from) {
+        private ResultReader(Link from) {
             this.from = from;
         }
 
         @Override
         public Void read(WireInput body, long zxid) {
             WriteResultReply reply = WriteResultReply.read(body);
-            if (from.equals(abandoned)) {
+            if (from.equals(abandonedConnection)) {
                 return null;
             } else if (reply.status() == WriteStatus.UNKNOWN
                     && abandonedConnections < Math.min(OTHER_SERVERS_MAX, from.otherServers())) {
                 abandonedConnections++;
-                abandoned = from;
+                abandonedConnection = from;
                 from.close("it does not remember a lost write, and another server may");
                 return null;
             } else if (reply.status() == WriteStatus.UNKNOWN) {
@@ -112,7 +119,7 @@ final class LostWrites {
 
         @Override
         public Void refused(int code, OpCode op, String path) {
-            if (from.equals(abandoned)) {
+            if (from.equals(abandonedConnection)) {
                 return null;
             }
             failOldest("asking " + from.server() + " for the write's result failed with error " + code);

@@ -18,12 +18,14 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The request for one page of children, and the reader of its response. Immutable.
  *
- * <p>The children created by one multi share a czxid, and the server's cursor is an offset among them. A deletion among them would shift
- * that offset and hide a child. So the next request starts at the first child of the czxid again, and the reader drops the names that it
- * has returned already. Each such request doubles in size, which keeps the total work linear.
+ * <p>The server returns the children in czxid order. Its cursor consists of a czxid and an offset, because the children created by one
+ * multi share a czxid. If one of those children is deleted between two pages, the offset shifts and the listing would skip a child. To
+ * prevent that, the next request starts again at the first child with that czxid, and the reader drops the names that it has already
+ * returned. Each such request asks for about twice as many names, which keeps the total work linear.
  *
- * @param parentCzxid identifies the parent of the earlier pages; unused on the first page
- * @param returned the names of the children with the request's czxid that earlier pages have returned
+ * @param parentCzxid the parent's czxid on the earlier pages, used to detect that the parent was deleted and created again; unused on the
+ *     first page
+ * @param returned the names that earlier pages have already returned for the czxid at which this request starts
  */
 record PageRead(SessionClient client, String path, GetChildrenPage request, long parentCzxid, Set<String> returned)
         implements ReplyReader<ChildPage> {
@@ -68,7 +70,8 @@ record PageRead(SessionClient client, String path, GetChildrenPage request, long
         boolean exceedsOneResponse = reply.nextCzxid() == request.minCzxid()
                 && (request.czxidOffset() > 0 || names.size() < request.maxReturned());
         if (exceedsOneResponse) {
-            // Only the offset can advance. No multi within the server's jute.maxbuffer creates this many children.
+            // The children with this czxid do not fit into one response, so the only way forward is to use the offset.
+            // A multi within the server's jute.maxbuffer cannot create this many children.
             return next(reply, PAGE_NAMES, offset, returned);
         }
         return next(reply, PAGE_NAMES + 2 * offset, 0, Set.copyOf(names.subList(names.size() - offset, names.size())));

@@ -30,7 +30,7 @@ final class RequestOutcomeNotifier {
                 if (callback != null) {
                     pending.push(callback);
                 }
-            } catch (Throwable e) { // The caller may be a step of a recipe, which must continue.
+            } catch (Throwable e) { // The caller may be a recipe, which a faulty listener must not break.
                 LOG.warn("A request listener threw an exception; the client continues.", e);
             }
         }

@@ -5,9 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tracks the zxid up to which a session's watches have missed no event, and the events delivered after that zxid. A
- * connection may break between two events of one transaction, or before a server has replayed all missed events. The
- * next server then sends some events again, and the client must not deliver them twice.
+ * Prevents duplicate watch events after a reconnect. When a client restores its watches on a new connection, the server replays the events
+ * after a given zxid. This class tracks the zxid up to which the client has received all events, and the events that it has delivered after
+ * that zxid.
+ *
+ * <p>A connection may break between two events of one transaction, or before a server has replayed all missed events. The next server then
+ * sends some events again, and the client must not deliver them twice.
  *
  * <p>Owned by the I/O thread.
  */
@@ -18,7 +21,7 @@ final class SeenEvents {
     /** The highest zxid of any event. */
     private long lastZxid;
     /** True from when the watches are sent on a new connection until a server has confirmed them. */
-    private boolean resetting;
+    private boolean restoringWatches;
 
     /**
      * True if the missed events cannot be replayed: the watches come from another session, the server has dropped events, or the ensemble's
@@ -26,10 +29,11 @@ final class SeenEvents {
      */
     private boolean replayImpossible;
 
+    /** The zxid up to which the client has received all events. */
     private long completeUntilZxid;
     /**
-     * The events delivered after {@link #completeUntilZxid}: those of the last transaction, or all events since the client began to restore
-     * the watches.
+     * The events delivered after {@link #completeUntilZxid}. Normally these are the events of the last transaction. While the watches are
+     * being restored, they include all events since the restore began.
      */
     private final List<Event> delivered = new ArrayList<>();
     /** The events in {@link #delivered} that the new server will send again. */
@@ -48,11 +52,11 @@ final class SeenEvents {
      *     that shows the change.
      */
     long onReset(long repliesZxid) {
-        if (!resetting) {
+        if (!restoringWatches) {
             completeUntilZxid = Math.max(repliesZxid, lastZxid - 1);
             delivered.removeIf(event -> event.zxid <= completeUntilZxid);
         }
-        resetting = true;
+        restoringWatches = true;
         expectedDuplicates.clear();
         expectedDuplicates.addAll(delivered);
         return replayImpossible ? -1 : completeUntilZxid;
@@ -60,7 +64,7 @@ final class SeenEvents {
 
     /** Called when the server has restored the watches. All further events are new changes on that server, not replayed events. */
     void onResetDone() {
-        resetting = false;
+        restoringWatches = false;
         replayImpossible = false;
         expectedDuplicates.clear();
         delivered.removeIf(event -> event.zxid < lastZxid);
@@ -74,7 +78,7 @@ final class SeenEvents {
     /** Discards the event history. Called when the ensemble's data has been rolled back to an earlier state. */
     void forget() {
         lastZxid = 0;
-        resetting = false;
+        restoringWatches = false;
         replayImpossible = true;
         delivered.clear();
     }
@@ -82,7 +86,7 @@ final class SeenEvents {
     /** Records an event. Returns false if the event was already delivered on an earlier connection. */
     boolean isNew(WatcherEvent event, long zxid) {
         if (zxid <= 0) {
-            return true; // The event does not belong to a single change.
+            return true; // The event has no zxid, so it cannot be matched to one transaction.
         }
         Event received = new Event(event, zxid);
         if (!expectedDuplicates.isEmpty() && expectedDuplicates.remove(received)) {
@@ -90,11 +94,11 @@ final class SeenEvents {
         }
         if (zxid > lastZxid) {
             lastZxid = zxid;
-            if (!resetting) {
+            if (!restoringWatches) {
                 delivered.clear();
             }
         }
-        if (resetting || zxid == lastZxid) {
+        if (restoringWatches || zxid == lastZxid) {
             delivered.add(received);
         }
         return true;

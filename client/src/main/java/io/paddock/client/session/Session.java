@@ -25,11 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the lifecycle of a client's session: it decides when the session connects, expires and ends. Owned by the I/O thread, except where
- * a comment says otherwise.
+ * Manages the lifecycle of a client's session: it decides when the session connects, expires and closes. Owned by the I/O thread, except
+ * where a comment says otherwise.
  *
  * <p>The {@link Connector} chooses the server, and the {@link Dispatcher} sends the requests. The {@link SessionInbox} receives work from
- * other threads, and the {@link SessionStatus} publishes the state to them.
+ * other threads, and the {@link SessionStatus} publishes the state to them. A {@link Link} is one connection to a server. The
+ * {@link ClientLoop} provides the I/O thread.
  */
 final class Session {
 
@@ -44,7 +45,7 @@ final class Session {
     private final CallbackQueue callbacks;
 
     /** The callback queue of the recipes, which must not wait for the application's callbacks. */
-    private final CallbackQueue steps;
+    private final CallbackQueue recipeCallbacks;
 
     private final Connector connector;
     private final SessionWatches watches;
@@ -53,15 +54,17 @@ final class Session {
     private final SessionInbox inbox;
     private final SessionAuthentication authentication;
     private final SessionIdentity identity;
-    private final Silence silence;
+    /** Tracks how long no server has responded, in order to decide when the session must have expired. */
+    private final Silence expiryTracker;
+
     private final Ticker ticker;
     private final ConnectFailures connectFailures = new ConnectFailures(LOG::warn);
 
     private boolean abandoned;
-    private Call<Void> closing;
+    private Call<Void> closeCall;
     private ScheduledFuture<?> closeTimeout;
 
-    /** Completes the future of the call that ends the session. */
+    /** Completes the future of the call that closes the client. */
     private Runnable reportClosed = () -> {};
 
     private final SessionEnd end;
@@ -70,20 +73,20 @@ final class Session {
         this.options = options;
         this.loop = options.loop() == null ? SharedLoop.acquire() : options.loop();
         this.chroot = new Chroot(options.connectString().chroot());
-        this.steps = new CallbackQueue(loop.recipePool(), loop.recipePool(), null);
+        this.recipeCallbacks = new CallbackQueue(loop.recipePool(), loop.recipePool(), null);
         this.callbacks = new CallbackQueue(
                 options.callbackExecutor() == null ? loop.workerPool() : options.callbackExecutor(),
                 loop.workerPool(),
-                steps);
-        this.watches = new SessionWatches(chroot, callbacks, steps);
+                recipeCallbacks);
+        this.watches = new SessionWatches(chroot, callbacks, recipeCallbacks);
         this.identity = new SessionIdentity(options);
-        this.silence = new Silence(identity);
+        this.expiryTracker = new Silence(identity);
         this.ticker = new Ticker(loop.executor(), this::onTick);
-        this.status = new SessionStatus(identity, options.listeners(), callbacks, steps);
+        this.status = new SessionStatus(identity, options.listeners(), callbacks, recipeCallbacks);
         this.authentication = new SessionAuthentication(options.sasl(), loop);
         this.connector = new Connector(this, options, identity);
         this.dispatcher = new Dispatcher(options, loop.executor(), callbacks, watches);
-        this.end = new SessionEnd(loop, callbacks, steps, this::endWithLoop);
+        this.end = new SessionEnd(loop, callbacks, recipeCallbacks, this::onLoopClosed);
         this.inbox = new SessionInbox(loop.executor(), dispatcher, status, end);
     }
 
@@ -92,7 +95,7 @@ final class Session {
         inbox.execute(() -> {
             end.join();
             if (!status.isOver()) {
-                silence.heardAt(nowMs());
+                expiryTracker.heardAt(nowMs());
                 ticker.set(identity.timeoutMs());
                 connector.attempt();
             }
@@ -126,7 +129,7 @@ final class Session {
     }
 
     CallbackQueue steps() {
-        return steps;
+        return recipeCallbacks;
     }
 
     /** Runs the task in the application's callback queue, after the callbacks that are already queued. */
@@ -149,7 +152,7 @@ final class Session {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** Completes when connected, or fails when the session ends. */
+    /** Completes when connected, or fails if the client stops first. */
     CallbackFuture<Void> connected() {
         CallbackFuture<Void> future = new CallbackFuture<>(callbacks);
         inbox.execute(() -> status.completeWhenConnected(future));
@@ -267,7 +270,7 @@ final class Session {
     }
 
     private void onReady(Link from, ConnectResponse response) {
-        silence.onConnected(nowMs());
+        expiryTracker.onConnected(nowMs());
         connectFailures.clear();
         connector.onConnected(response.readOnly());
         ticker.set(identity.timeoutMs());
@@ -298,12 +301,12 @@ final class Session {
         if (status.isOver()) {
             return;
         }
-        if (closing != null) {
+        if (closeCall != null) {
             finish(SessionState.CLOSED, "the client was closed");
             return;
         }
         if (wasOpen) {
-            silence.heardAt(from.lastHeardMs());
+            expiryTracker.heardAt(from.lastHeardMs());
             LOG.warn(
                     "The connection to {} is lost: {}. Session {} is looking for a server.",
                     from.server(),
@@ -311,25 +314,25 @@ final class Session {
                     identity.name());
             status.enter(SessionState.CONNECTING);
         } else {
-            silence.onAttemptFailed();
+            expiryTracker.onAttemptFailed();
             LOG.debug("No connection to {}: {}.", from.server(), why);
             connectFailures.onFailure(from.server(), why, connector.serverCount(), nowMs());
             if (from.hasAsked()) {
                 forgetZxidIfNoServerHasIt();
             }
         }
-        if (!expireIfTooLate()) {
+        if (!expireIfTimedOut()) {
             connector.attemptLater(wasOpen);
         }
         callbacks.publish();
     }
 
     /**
-     * A server that is behind the client's zxid closes the connection. If all servers do so long after the session expired, their data was
-     * restored to an earlier state.
+     * Resets the last seen zxid if no server accepts it. A server closes the connection of a client that has seen a higher zxid than the
+     * server has. If all servers still do so long after the session expired, their data must have been restored to an earlier state.
      */
     private void forgetZxidIfNoServerHasIt() {
-        if (identity.lastZxid() > 0 && silence.isRenewingInVain(nowMs())) {
+        if (identity.lastZxid() > 0 && expiryTracker.isRenewingInVain(nowMs())) {
             LOG.warn(
                     "No server accepts a client that has seen zxid 0x{}; the client resets its last seen" + " zxid.",
                     Long.toHexString(identity.lastZxid()));
@@ -348,8 +351,8 @@ final class Session {
     }
 
     /**
-     * Called when SASL authentication has failed on the client or on the server. If it has succeeded before, the client reconnects, because
-     * it may succeed again when the KDC recovers, or on another server.
+     * Called when SASL authentication has failed on the client or on the server. If authentication has succeeded on an earlier connection,
+     * the client reconnects instead of stopping. Authentication may then succeed on another server, or after the KDC has recovered.
      */
     void onLoginRefused(Link from, String why) {
         if (authentication.hasSucceeded()) {
@@ -360,7 +363,7 @@ final class Session {
         finish(SessionState.AUTH_FAILED, why);
     }
 
-    // ---- Time.
+    // ---- Timeouts.
 
     private void onTick() {
         long nowMs = nowMs();
@@ -374,23 +377,23 @@ final class Session {
         if (!connector.isOpen()) {
             dispatcher.failOverdue(nowMs, connector.lastFailure());
             if (!status.isOver()) {
-                expireIfTooLate();
+                expireIfTimedOut();
             }
         }
         status.reportConfirmationChange();
         callbacks.publish();
     }
 
-    private boolean expireIfTooLate() {
+    private boolean expireIfTimedOut() {
         long nowMs = nowMs();
-        if (silence.isTooLong(nowMs) && !connector.isOpen()) {
-            expire("no server answered for " + silence.ms(nowMs) + " ms");
+        if (expiryTracker.isTooLong(nowMs) && !connector.isOpen()) {
+            expire("no server answered for " + expiryTracker.ms(nowMs) + " ms");
             return true;
         }
         return false;
     }
 
-    // ---- The end.
+    // ---- Expiry and close.
 
     private void expire(String why) {
         LOG.warn("Session {} has expired: {}.", identity.name(), why);
@@ -398,19 +401,19 @@ final class Session {
             finish(SessionState.EXPIRED, "the session has expired");
             return;
         }
-        dropLink();
+        dropConnection();
         dispatcher.failAll(ErrorCode.SESSION_EXPIRED, "the session has expired");
         watches.endOneShot();
         identity.forget();
-        silence.onRenewing(nowMs());
+        expiryTracker.onRenewing(nowMs());
         status.enter(SessionState.EXPIRED);
         status.enter(SessionState.CONNECTING);
         connector.attemptLater(false);
         callbacks.publish();
     }
 
-    /** Called if the application closes the loop before it closes the client. */
-    private void endWithLoop() {
+    /** Called if the application closes the {@link ClientLoop} before it closes the client. */
+    private void onLoopClosed() {
         finish(SessionState.CLOSED, "the I/O thread of the client was closed");
         end.leave(); // Without the loop, no thread can monitor the remaining callbacks.
     }
@@ -422,7 +425,7 @@ final class Session {
         status.markOver(why);
         ticker.stop();
         cancel(closeTimeout);
-        dropLink();
+        dropConnection();
         dispatcher.failAll(SessionStatus.endError(last), why);
         watches.endAll();
         status.enterLast(last);
@@ -431,9 +434,9 @@ final class Session {
                 identity.name(),
                 options.connectString().servers(),
                 abandoned ? "is left to its timeout" : "has ended: " + last);
-        inbox.acceptAll(); // Calls that came after the end fail now.
-        steps.add(() -> {
-            // These run after the callbacks with which the recipes report the end of the session.
+        inbox.acceptAll(); // Fails the calls that are still in the inbox.
+        recipeCallbacks.add(() -> {
+            // Queue these last, so that the recipes first notify the application that the session is over.
             callBack(reportClosed);
             callBack(end::leave);
         });
@@ -441,7 +444,7 @@ final class Session {
         end.watch();
     }
 
-    private void dropLink() {
+    private void dropConnection() {
         Link last = connector.link();
         connector.stop();
         if (last != null) {
@@ -451,15 +454,15 @@ final class Session {
     }
 
     /**
-     * Called on the I/O thread when the application closes the client, after all earlier calls were accepted. This call is the session's
-     * last.
+     * Called on the I/O thread when the application closes the client, after all earlier calls were accepted. No further call follows the
+     * close request.
      */
     void onClose(Call<Void> call) {
         if (status.isOver()) {
             call.settleLocally(null);
             return;
         }
-        closing = call;
+        closeCall = call;
         reportClosed = call::deliver;
         if (!connector.tryStay()) {
             abandoned = true;

@@ -26,12 +26,12 @@ final class SessionAuthentication {
     }
 
     /** Runs {@code onReady} when the connection is authenticated, or at once if the client does not use SASL. */
-    void authenticate(Link link, Runnable onReady) {
+    void authenticate(Link connection, Runnable onReady) {
         if (sasl == null) {
             onReady.run();
             return;
         }
-        link.logIn(sasl, () -> {
+        connection.logIn(sasl, () -> {
             succeeded = true;
             onReady.run();
         });

@@ -5,22 +5,22 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Passes calls and tasks from any thread to a session's I/O thread. If that thread has terminated, the calling thread fails the calls and
- * runs the tasks itself, so that no future stays incomplete. Thread-safe, except for {@link #acceptAll}.
+ * Passes requests ({@link Call}s) and tasks from any thread to a session's I/O thread. If that thread has terminated, the calling thread
+ * fails the calls and runs the tasks itself, so that no future stays incomplete. Thread-safe, except for {@link #acceptAll}.
  */
 final class SessionInbox {
 
     private final Executor ioThread;
     private final Dispatcher dispatcher;
     private final SessionStatus status;
-    private final SessionEnd end;
+    private final SessionEnd sessionEnd;
     private final Outbox outbox = new Outbox();
 
-    SessionInbox(Executor ioThread, Dispatcher dispatcher, SessionStatus status, SessionEnd end) {
+    SessionInbox(Executor ioThread, Dispatcher dispatcher, SessionStatus status, SessionEnd sessionEnd) {
         this.ioThread = ioThread;
         this.dispatcher = dispatcher;
         this.status = status;
-        this.end = end;
+        this.sessionEnd = sessionEnd;
     }
 
     void submit(Call<?> call) {
@@ -59,11 +59,14 @@ final class SessionInbox {
         dispatcher.pump();
     }
 
-    /** The terminated loop has closed every session that started on it. A session that never started is closed here. */
+    /**
+     * Runs a task on the calling thread, because the I/O thread has terminated. The I/O thread closed all started sessions before it
+     * terminated. If this session never started, it is closed here.
+     */
     private synchronized void runWithoutLoop(Runnable task) {
         if (!status.isOver()) {
             status.closeUnstarted();
-            end.leave();
+            sessionEnd.leave();
         }
         task.run();
     }

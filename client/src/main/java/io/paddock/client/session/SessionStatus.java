@@ -13,38 +13,46 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Publishes a session's state to the application and the recipes: it holds the state, and notifies the listeners and the callers that wait
- * for a connection. {@link Session} decides when the state changes. Owned by the I/O thread, except where a comment says otherwise.
+ * for a connection. {@link Session} decides when the state changes.
+ *
+ * <p>A session is <i>confirmed</i> while it is known to be alive. That is the case if a server has responded to a request that was sent
+ * within the last 2/3 of the session timeout. Recipes such as locks rely on this.
+ *
+ * <p>Owned by the I/O thread, except where a comment says otherwise.
  */
 final class SessionStatus {
 
     private final SessionIdentity identity;
     private final CallbackQueue callbacks;
-    private final CallbackQueue steps;
+    private final CallbackQueue recipeCallbacks;
     private final ConnectionWaiters connectionWaiters;
     private final List<SessionListener> listeners;
 
     private volatile SessionState state = SessionState.CONNECTING;
 
     /** The state that the session enters when the server first responds on the open connection; null if no such change is pending. */
-    private SessionState stateWhenServed;
+    private SessionState stateAfterFirstResponse;
 
-    /** The time, by {@link Session#nowMs}, until which the session is known to be alive. */
+    /** The time until which the session is known to be alive, on the clock of {@link Session#nowMs}. */
     private volatile long confirmedUntilMs;
 
     /** True if the recipes were last notified that the session is unconfirmed, although its connection is open. */
     private boolean reportedUnconfirmed;
 
-    private boolean over;
+    private boolean terminated;
 
-    /** Written before the last {@link #state}, so a thread that sees that state also sees the reason. */
+    /** Why the session has terminated. Written before the final {@link #state}, so a thread that sees that state also sees the reason. */
     private volatile String endReason;
 
     SessionStatus(
-            SessionIdentity identity, List<SessionListener> listeners, CallbackQueue callbacks, CallbackQueue steps) {
+            SessionIdentity identity,
+            List<SessionListener> listeners,
+            CallbackQueue callbacks,
+            CallbackQueue recipeCallbacks) {
         this.identity = identity;
         this.listeners = new CopyOnWriteArrayList<>(listeners);
         this.callbacks = callbacks;
-        this.steps = steps;
+        this.recipeCallbacks = recipeCallbacks;
         this.connectionWaiters = new ConnectionWaiters(callbacks);
     }
 
@@ -54,7 +62,7 @@ final class SessionStatus {
         return state;
     }
 
-    /** The caller may add and remove listeners. */
+    /** Returns the live list of listeners, which the caller may modify. */
     List<SessionListener> listeners() {
         return listeners;
     }
@@ -67,12 +75,12 @@ final class SessionStatus {
         return Session.nowMs() - confirmedUntilMs <= 0;
     }
 
-    /** Returns why the session has ended, as a clause for an error message. */
+    /** Returns why the session has terminated, worded for insertion into an error message. */
     String whyOver() {
         return endReason == null ? "the session is over: " + state : endReason;
     }
 
-    /** Returns the failure of a call that comes after the end of the session. */
+    /** Returns the exception for a call that is made after the session has terminated. */
     DidNotHappenException endFailure() {
         return new DidNotHappenException(endError(state), OpCode.CREATE_SESSION, null, whyOver());
     }
@@ -84,36 +92,37 @@ final class SessionStatus {
     // ---- State changes.
 
     void enter(SessionState next) {
-        stateWhenServed = null;
+        stateAfterFirstResponse = null;
         if (next == state) {
             return;
         }
         state = next;
         reportedUnconfirmed = false;
         for (SessionListener listener : listeners) {
-            CallbackQueue queue = listener instanceof RecipeListener ? steps : callbacks;
+            CallbackQueue queue = listener instanceof RecipeListener ? recipeCallbacks : callbacks;
             queue.add(() -> listener.onSession(next));
         }
     }
 
     /**
-     * A server with a slow disk may restore the watches seconds after its connect response. Until then, the holder of a lock would not
-     * learn that its znode is gone. A session with watches therefore counts as connected only after its first response or event.
+     * Delays the change to the connected state until {@link #onServed} is called. A server with a slow disk may restore the watches seconds
+     * after its connect response. Until then, the holder of a lock would not learn that its znode is gone. A session with watches therefore
+     * counts as connected only after its first response or event.
      */
     void enterWhenServed(SessionState connected) {
-        stateWhenServed = connected;
+        stateAfterFirstResponse = connected;
     }
 
     void onServed() {
-        if (stateWhenServed != null) {
-            enter(stateWhenServed);
+        if (stateAfterFirstResponse != null) {
+            enter(stateAfterFirstResponse);
             connectionWaiters.connected();
         }
     }
 
-    /** Completes the future when the session is connected, or fails it when the session ends. */
+    /** Completes the future when the session is connected, or fails it if the session terminates first. */
     void completeWhenConnected(CallbackFuture<Void> future) {
-        if (over) {
+        if (terminated) {
             future.completeExceptionally(endFailure());
         } else if (state.isConnected()) {
             callbacks.add(() -> future.complete(null));
@@ -132,8 +141,8 @@ final class SessionStatus {
     }
 
     /**
-     * Called when a server has responded to a request that was sent at {@code sentMs}. The time of the response proves nothing, because the
-     * response may have waited in a buffer while this process was paused.
+     * Called when a server has responded to a request that was sent at {@code sentMs}. The send time is used instead of the arrival time,
+     * because the response may have waited in a buffer while this process was paused.
      */
     void onConfirmed(long sentMs) {
         long untilMs = sentMs + identity.timeoutMs() * 2L / 3;
@@ -143,9 +152,10 @@ final class SessionStatus {
     }
 
     /**
-     * Notifies the recipes when the session becomes unconfirmed, and when it is confirmed again. Events and late responses keep a
-     * connection open, but do not show that the server receives the client's requests. Closing the connection instead would fail the
-     * requests of a client that merely has a long pipeline.
+     * Notifies the recipes when the session becomes unconfirmed, and when it is confirmed again. A session can be unconfirmed although its
+     * connection is open. Watch events and late responses prevent a read timeout, but do not prove that the server still receives the
+     * client's requests. The connection is not closed in that case, because that would fail the requests of a client that merely has many
+     * requests in flight.
      */
     void reportConfirmationChange() {
         if (state.isConnected() && reportedUnconfirmed == isConfirmed()) {
@@ -153,21 +163,24 @@ final class SessionStatus {
             SessionState reported = reportedUnconfirmed ? SessionState.CONNECTING : state;
             for (SessionListener listener : listeners) {
                 if (listener instanceof RecipeListener) {
-                    steps.add(() -> listener.onSession(reported));
+                    recipeCallbacks.add(() -> listener.onSession(reported));
                 }
             }
         }
     }
 
-    // ---- The end.
+    // ---- Termination.
 
     boolean isOver() {
-        return over;
+        return terminated;
     }
 
-    /** Marks the session as over. The listeners are notified only by {@link #enterLast}, after the calls and watches have ended. */
+    /**
+     * Marks the session as terminated. The listeners are notified only by {@link #enterLast}, after the pending calls have failed and the
+     * watches have been removed.
+     */
     void markOver(String why) {
-        over = true;
+        terminated = true;
         endReason = why;
     }
 
@@ -176,9 +189,12 @@ final class SessionStatus {
         connectionWaiters.ended(this::endFailure);
     }
 
-    /** Closes a session that never started, and notifies no listener. The I/O thread has terminated, so {@link SessionInbox} holds a lock. */
+    /**
+     * Closes a session that never started, and notifies no listener. Called only after the I/O thread has terminated. The lock of
+     * {@link SessionInbox} then protects this object.
+     */
     void closeUnstarted() {
-        over = true;
+        terminated = true;
         state = SessionState.CLOSED;
     }
 }

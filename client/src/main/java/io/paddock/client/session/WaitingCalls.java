@@ -9,8 +9,9 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * Calls that wait to be sent, in the order of the calls. If a sync was lost, it is sent again before them, so that they do not see older
- * data than the sync would have guaranteed.
+ * The queue of requests ({@link Call}s) that wait to be sent, in the order in which they were submitted. It also remembers a sync request
+ * that got no response. That sync is sent again before the waiting requests, so that they do not read older data than the sync would have
+ * guaranteed.
  *
  * <p>Owned by the I/O thread.
  */
@@ -51,7 +52,7 @@ final class WaitingCalls {
         }
     }
 
-    /** Returns null if no sync was lost since the last call of this method. */
+    /** Returns and clears the latest sync that got no response. Returns null if there is none. */
     ClientRequest takeLostSync() {
         ClientRequest sync = lostSync;
         lostSync = null;

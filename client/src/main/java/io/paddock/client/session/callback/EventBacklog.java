@@ -6,17 +6,18 @@ import io.paddock.client.Watcher;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the events of persistent watches that wait in the callback queue. Above the limit, one {@link Kind#EVENTS_MISSED} replaces the
- * events of a watch. The client cannot apply backpressure instead, because it would then notice neither a dead connection nor a lost lock.
+ * Limits the memory that the events of persistent watches use while they wait in the callback queue. Above the limit, further events are
+ * dropped, and each affected watch gets one {@link Kind#EVENTS_MISSED} event instead. The client cannot simply stop reading from the
+ * socket, because it would then notice neither a dead connection nor a lost lock.
  *
- * <p>Nothing else in the queue needs this limit, because {@code outstandingMax} bounds the results of requests and of recipes, and each one-time
- * event has a request of its own.
+ * <p>Nothing else in the queue needs this limit. The client's {@code outstandingMax} setting bounds the results of requests and of recipes.
+ * A one-time watch fires only once for each request that sets it.
  *
  * <p>The I/O thread adds events, and the callback queue removes them.
  */
 public final class EventBacklog {
 
-    /** About 200,000 events with short paths. */
+    /** The limit, which is enough for about 200,000 events with short paths. */
     private static final long BYTES_MAX = 32 << 20;
 
     /** The estimated heap size of a waiting event, without the characters of its path. */
@@ -35,7 +36,7 @@ public final class EventBacklog {
         private final Watcher watcher;
 
         /** True while an {@link Kind#EVENTS_MISSED} is queued. It covers every event that is dropped before its delivery starts. */
-        private volatile boolean missing;
+        private volatile boolean missedEventQueued;
 
         public Subscriber(String path, Watcher watcher) {
             this.path = path;
@@ -56,10 +57,10 @@ public final class EventBacklog {
                 bytes.addAndGet(-size);
                 subscriber.onEvent(event);
             });
-        } else if (!subscriber.missing) {
-            subscriber.missing = true;
+        } else if (!subscriber.missedEventQueued) {
+            subscriber.missedEventQueued = true;
             callbacks.add(() -> {
-                subscriber.missing = false;
+                subscriber.missedEventQueued = false;
                 subscriber.onEvent(new WatchEvent(Kind.EVENTS_MISSED, subscriber.path, -1));
             });
         }

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Derives the stats that a ZooKeeper server leaves out of the response to a multi (decision 0039). The stat of a create describes the znode before
- * any later operation, so the request and the zxid determine every field but the times. All operations of a multi have the same time.
+ * Derives the stats that a ZooKeeper server leaves out of the response to a multi (decision 0039). The stat of a create describes the znode
+ * as it was right after that create, so the request and the zxid determine every field except the timestamps. All operations of a multi
+ * have the same timestamp.
  */
 final class CreateStats {
 
@@ -28,7 +29,7 @@ final class CreateStats {
                 node.data() == null ? 0 : node.data().length);
     }
 
-    /** Fills in the missing times from any stat that the server has sent. */
+    /** Fills in the missing timestamps from any stat that the server has sent. */
     static List<Object> withSharedTime(List<Object> results) {
         for (Object result : results) {
             Stat stat = result instanceof Created created ? created.stat() : (Stat) result;
@@ -54,7 +55,10 @@ final class CreateStats {
         return timed;
     }
 
-    /** Returns the path of a created znode that lacks its time and outlives the transaction, or null if there is none. */
+    /**
+     * Returns the path of a created znode whose timestamp is unknown, so that the caller can read it. Skips znodes that the same
+     * transaction deletes. Returns null if there is no such znode.
+     */
     static String pathToRead(List<Change> changes, List<Object> results) {
         Set<String> deletedLater = new HashSet<>();
         for (int i = changes.size() - 1; i >= 0; i--) {
