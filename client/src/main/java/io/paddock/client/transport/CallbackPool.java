@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Runs the callbacks of all clients of a loop. The pool has a few threads and grows while tasks wait, so a blocking
- * callback does not delay other clients for long. Each client has one task at a time, which bounds the number of
+ * Runs the callbacks of all clients that share a {@link ClientLoop}. The pool starts with a few threads and grows while tasks are waiting,
+ * so a blocking callback does not delay other clients for long. Each client submits only one task at a time, which bounds the number of
  * threads.
  *
  * <p>Thread-safe.
@@ -109,7 +109,8 @@ final class CallbackPool implements Executor {
         try {
             pool.setCorePoolSize(threads);
         } catch (OutOfMemoryError noMoreThreads) {
-            // Otherwise each later task would try to start a thread, and would fail instead of waiting.
+            // Shrink the pool to the threads that exist. Otherwise each later task would try to start a thread, and
+            // would fail instead of waiting.
             pool.setCorePoolSize(Math.max(threadsMin, pool.getPoolSize()));
             pool.setMaximumPoolSize(pool.getCorePoolSize());
         }

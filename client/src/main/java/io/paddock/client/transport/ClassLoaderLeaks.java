@@ -17,9 +17,13 @@ final class ClassLoaderLeaks {
 
     private ClassLoaderLeaks() {}
 
-    /** Netty 4.2 adds a listener to Flight Recorder, and offers no way to remove it. An explicit setting of the property is respected. */
+    /**
+     * Initializes Netty with its Flight Recorder support disabled. Netty 4.2 would otherwise add a listener to Flight Recorder, and offers
+     * no way to remove it. An explicit setting of the property is respected.
+     */
     static void loadNettyWithoutFlightRecorder() {
-        // All applications of a container share the interned string, as they share the property.
+        // The system property is shared by all applications in a container. The interned string is shared too, so it
+        // can serve as their common lock.
         synchronized (NETTY_JFR) {
             if (UNLOADABLE && System.getProperties().putIfAbsent(NETTY_JFR, "false") == null) {
                 try {

@@ -2,7 +2,7 @@ package io.paddock.client.transport;
 
 import java.util.concurrent.ScheduledExecutorService;
 
-/** The thread of a {@link ClientLoop}, and the factory for its connections. Thread-safe. */
+/** The I/O thread of a {@link ClientLoop}, and the factory for its connections. Thread-safe. */
 interface IoThread {
 
     String NAME = "paddock-client-io";
@@ -11,9 +11,10 @@ interface IoThread {
 
     boolean isCurrent();
 
+    /** Returns whether the thread is shutting down or has terminated. */
     boolean isEnding();
 
-    /** Creates a pipe that is not connected yet. */
+    /** Creates the byte stream for a new connection. It is not connected yet. */
     Pipe pipe(FrameChannel frames, String host, ChannelSetup setup);
 
     /** Stops the thread after the tasks that are already due. Does not wait for those tasks. */

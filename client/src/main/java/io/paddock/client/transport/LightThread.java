@@ -7,13 +7,16 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** An I/O thread that needs only the JDK. Its connections are {@link SocketPipe}s. Thread-safe. */
+/** An I/O thread that uses only the JDK, without Netty. Its connections are {@link SocketPipe}s. Thread-safe. */
 final class LightThread implements IoThread {
 
     private final ScheduledThreadPoolExecutor executor;
     private final DaemonThreads threads;
 
-    /** The executor's current thread. Written by the thread whose task makes the executor start a new thread, read by any thread. */
+    /**
+     * The executor's current thread. The executor replaces its thread after an idle period, so any thread that submits a task may write
+     * this field. Any thread may read it.
+     */
     private volatile Thread thread;
 
     LightThread(DaemonThreads threads) {
@@ -61,7 +64,10 @@ final class LightThread implements IoThread {
         }
     }
 
-    /** The JDK's executor silently drops a task if it terminates during {@code execute}. Sessions need a rejection to fail their requests. */
+    /**
+     * An executor that either runs a task or rejects it. The JDK's executor silently drops a task if it terminates during {@code execute}.
+     * A session needs the rejection in order to fail its requests.
+     */
     private static final class RunOrRejectExecutor extends ScheduledThreadPoolExecutor {
 
         RunOrRejectExecutor(ThreadFactory threads) {

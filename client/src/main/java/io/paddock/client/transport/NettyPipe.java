@@ -12,7 +12,10 @@ import io.paddock.common.wire.WireOutput;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 
-/** Wraps a Netty channel, and is the last handler in its pipeline. Owned by the I/O thread. */
+/**
+ * The byte stream of one connection, implemented with a Netty channel. This object is the last handler in the channel's pipeline. Owned by
+ * the I/O thread.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // Failures are reported through the pipeline.
 final class NettyPipe extends ChannelInboundHandlerAdapter implements Pipe {
 

@@ -34,7 +34,8 @@ final class NettyThread implements IoThread {
             if (mixed) {
                 Unpooled.buffer(1).release(); // Makes an incompatible buffer module fail now, not on each request.
             }
-            // If the versions are mixed, the core modules usually match, and only epoll does not.
+            // If the class path mixes Netty 4.1 and 4.2, the core modules usually have the same version and only the
+            // epoll module differs. NIO still works in that case.
             boolean epoll = !mixed && hasEpoll();
             channelType = epoll ? EpollSocketChannel.class : NioSocketChannel.class;
             loop = newLoop(epoll, work -> threads.add(netty.newThread(work)));
@@ -48,7 +49,8 @@ final class NettyThread implements IoThread {
 
     private static boolean hasEpoll() {
         try {
-            // When Netty's native library is unloaded, it unregisters the methods of the system class loader's Netty.
+            // Avoid epoll if the system class loader has another copy of Netty. Unloading this copy's native library
+            // would unregister the native methods of that other copy.
             ClassLoader system = ClassLoader.getSystemClassLoader();
             boolean secondCopy = !system.equals(Epoll.class.getClassLoader())
                     && system.getResource("io/netty/channel/unix/Socket.class") != null;
@@ -58,16 +60,18 @@ final class NettyThread implements IoThread {
         }
     }
 
-    @SuppressWarnings("deprecation") // Netty 4.1 has only these groups.
+    @SuppressWarnings("deprecation") // Netty 4.1 has only the deprecated event loop groups.
     private static EventLoop newLoop(boolean epoll, ThreadFactory factory) {
         try {
-            // The shutdown of a group starts Netty's global executor, whose thread would outlive the client by 1 s.
+            // Avoid an EventLoopGroup. Its shutdown starts Netty's global executor, whose thread would outlive the
+            // client by 1 s.
             return new SingleThreadIoEventLoop(
                     null, factory, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         } catch (LinkageError netty41) {
-            // Calls next() through the interface, because the classes declare a different return type in 4.1. Uses
-            // if/else, because for a conditional expression javac 25 records the common superclass in 4.2. The verifier
-            // would then load that class and both groups, which may be absent.
+            // Call next() through the interface, because the classes declare a different return type in Netty 4.1. Use
+            // if/else instead of a conditional expression. For a conditional expression, javac 25 records the common
+            // superclass that the two groups have in Netty 4.2. The verifier would then load that superclass and both
+            // group classes, which may be absent.
             EventLoopGroup group;
             if (epoll) {
                 group = new io.netty.channel.epoll.EpollEventLoopGroup(1, factory);
@@ -80,8 +84,8 @@ final class NettyThread implements IoThread {
 
     Bootstrap bootstrap() {
         Bootstrap bootstrap = new Bootstrap().group(loop).channel(channelType);
-        // Addresses are already resolved, and a resolver would also start the global executor. Early 4.1 releases lack
-        // disableResolver().
+        // Addresses are already resolved, and a resolver would start Netty's global executor thread. Early 4.1 releases
+        // lack disableResolver().
         return loop.parent() == null ? bootstrap.disableResolver() : bootstrap;
     }
 

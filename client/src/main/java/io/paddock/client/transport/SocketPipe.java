@@ -25,7 +25,7 @@ final class SocketPipe implements Pipe {
 
     private static final int READ_BYTES = 64 << 10;
 
-    private final Executor owner;
+    private final Executor ioThread;
     private final FrameChannel frames;
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final ExecutorService writer;
@@ -37,8 +37,8 @@ final class SocketPipe implements Pipe {
     private long unsentBytes;
     private boolean writable = true;
 
-    SocketPipe(Executor owner, FrameChannel frames, DaemonThreads threads) {
-        this.owner = owner;
+    SocketPipe(Executor ioThread, FrameChannel frames, DaemonThreads threads) {
+        this.ioThread = ioThread;
         this.frames = frames;
         this.threads = threads;
         this.writer = Executors.newSingleThreadExecutor(threads.named("paddock-client-write"));
@@ -113,7 +113,7 @@ final class SocketPipe implements Pipe {
 
     private void runOnIoThread(Runnable task) {
         try {
-            owner.execute(() -> {
+            ioThread.execute(() -> {
                 try {
                     task.run();
                 } catch (RuntimeException | Error e) {

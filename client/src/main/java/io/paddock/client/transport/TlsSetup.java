@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds TLS to each new connection, with the current content of the stores. Owned by the I/O thread. */
+/** Adds TLS to each new connection, with the current contents of the key store and the trust store. Owned by the I/O thread. */
 public final class TlsSetup implements ChannelSetup {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsSetup.class);
@@ -39,7 +39,7 @@ public final class TlsSetup implements ChannelSetup {
                 1,
                 1,
                 1,
-                TimeUnit.NANOSECONDS, // Nothing closes this pool, so its thread must not stay idle.
+                TimeUnit.NANOSECONDS, // Nothing closes this pool, so an idle thread must exit at once.
                 new LinkedBlockingQueue<>(),
                 new DaemonThreads().named("paddock-client-tls"));
         thread.allowCoreThreadTimeOut(true);
