@@ -8,7 +8,10 @@ import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** Calls the application's SLF4J, of any version. It uses reflection, because the build relocates every direct reference. Thread-safe. */
+/**
+ * Calls the application's SLF4J, of any version. It uses reflection, because the shaded build relocates every direct reference to SLF4J to
+ * its own private copy. Thread-safe.
+ */
 final class ApplicationSlf4j implements ILoggerFactory {
 
     /** Assembled at run time, because the build would also relocate a string constant. */

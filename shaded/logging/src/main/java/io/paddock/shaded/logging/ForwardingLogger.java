@@ -11,7 +11,7 @@ import org.slf4j.helpers.MessageFormatter;
 final class ForwardingLogger extends LegacyAbstractLogger {
 
     interface Target {
-        /** The cause may be null. */
+        /** Logs a formatted message. The cause may be null. */
         void log(Level level, String message, Throwable cause);
     }
 
