@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * One page of a znode's children; see {@link Client#getChildPage}.
  *
- * @param names the names without the path; unmodifiable, and possibly empty on any page
+ * @param names the children's names, without the parent's path. The list is unmodifiable, and may be empty on any page.
  * @param stat the parent's stat when this page was read
  * @param next the cursor for the next page; null on the last page
  */
@@ -19,8 +19,8 @@ public record ChildPage(List<String> names, Stat stat, Cursor next) {
 
         /**
          * Reads the next page. May be called again after a failure. Fails with {@code NO_NODE} if the parent was deleted, even if it exists
-         * again. Fails with {@code CONNECTION_LOSS} while the client is connected to a server without paging. On such a server, start a new
-         * listing instead.
+         * again. Fails with {@code CONNECTION_LOSS} while the client is connected to a server that does not support paging. On such a
+         * server, start a new listing instead.
          */
         CompletableFuture<ChildPage> read();
     }

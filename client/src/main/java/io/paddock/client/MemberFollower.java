@@ -29,7 +29,7 @@ final class MemberFollower implements SessionListener, Watcher {
     }
 
     /**
-     * Starts to follow the membership, and returns the client.
+     * Starts to track the membership, and returns the client.
      *
      * @param members receives each new list of servers that the client should try first
      */
@@ -50,7 +50,8 @@ final class MemberFollower implements SessionListener, Watcher {
     @Override
     public void onEvent(WatchEvent event) {
         watchSet = false;
-        if (event.kind() != WatchEvent.Kind.WATCH_ENDED) { // After WATCH_ENDED, the next session triggers the read.
+        // After WATCH_ENDED, onSession reads the membership when the next session connects.
+        if (event.kind() != WatchEvent.Kind.WATCH_ENDED) {
             read();
         }
     }

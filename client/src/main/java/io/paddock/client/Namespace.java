@@ -6,10 +6,10 @@ import java.util.Objects;
 import java.util.concurrent.Flow;
 
 /**
- * Translates the values that contain paths. An inner path is relative to the namespace; an outer path is the path that the underlying
- * client uses.
+ * Translates paths, and the values that contain paths, for a {@link NamespaceView}. An inner path is relative to the namespace; an outer
+ * path is the path that the underlying client uses.
  *
- * @param root a valid path, or {@code ""} instead of {@code /}
+ * @param root the path of the namespace's znode; {@code ""} if the namespace is the root {@code /}
  */
 record Namespace(String root) {
 

@@ -26,7 +26,7 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
     private final Client client;
     private final Namespace namespace;
 
-    /** True once a server has responded to the create of the namespace's znode. */
+    /** True once a server has responded to the request that creates the namespace's root znode. */
     private final AtomicBoolean created;
 
     NamespaceView(Client client, Namespace namespace) {
@@ -42,7 +42,8 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
     @Override
     public CompletableFuture<Created> create(NewNode node) {
         if (node.isProtected()) {
-            return Creates.create(this, node); // The caller must get the future that cleans up on cancellation.
+            // Return this future unwrapped, because cancelling it must clean up the znode of the abandoned create.
+            return Creates.create(this, node);
         }
         NewNode outer = namespace.outer(node);
         if (outer.path().equals(namespace.root())) {

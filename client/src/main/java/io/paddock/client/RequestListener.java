@@ -15,9 +15,9 @@ public interface RequestListener {
      * that thread's trace context.
      *
      * @param path the path as the caller gave it, or null for an operation without a path
-     * @return a callback for the outcome, or null if none is needed. The callback runs once. It gets null after a
-     *     success, a {@link ClientException} after a failure, or the exception of a cancellation. It runs in the thread
-     *     that delivers the result, before the caller gets the result, unless the caller cancels at that moment.
+     * @return a callback for the outcome, or null if none is needed. The callback runs once. Its argument is null after a success, a
+     *     {@link ClientException} after a failure, or the cancellation exception if the caller has cancelled. It runs in the thread that
+     *     delivers the result. It runs before the caller gets the result, unless the caller cancels the request at the same moment.
      */
     Consumer<Throwable> onRequest(OpCode operation, String path);
 }

@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * How long and how often a client repeats requests that are safe to repeat: {@code builder.retry(RetryPolicy.within(Duration.ofMinutes(1)))}.
- * Immutable.
+ * Determines how long and how often a client retries requests that are safe to repeat. Example:
+ * {@code builder.retry(RetryPolicy.within(Duration.ofMinutes(1)))}. Immutable.
  *
  * <ul>
- *   <li>A request that was not sent waits for a connection until the deadline, which replaces {@link ClientBuilder#connectionWait}.
+ *   <li>A request that was not sent waits for a connection until the retry deadline. This deadline replaces
+ *       {@link ClientBuilder#connectionWait}.
  *   <li>A read is sent again if its response was lost, or if the server throttled it. A {@link ReadBatch} fails if its response is lost
  *       twice, because its size may be the cause.
  *   <li>A write, {@code addWatch} or {@code removeWatches} that the server throttled is sent again, unless a later request has been sent.
@@ -16,8 +17,8 @@ import java.util.random.RandomGenerator;
  *       report the outcome; see {@link ClientBuilder#trackWrites}.
  * </ul>
  *
- * <p>Writes keep the order of the calls, because requests that are not sent yet wait behind a retry. A repeated read may see writes that
- * were submitted after it. No request is carried into a {@linkplain ClientBuilder#renewSession renewed session}.
+ * <p>Writes keep the order of the calls, because requests that are not sent yet wait until the retry has been sent. A repeated read may see
+ * writes that were submitted after it. No request is retried in a {@linkplain ClientBuilder#renewSession renewed session}.
  */
 public final class RetryPolicy {
 

@@ -26,17 +26,17 @@ public final class SaslLogin {
     private static final String PROTOCOL = "zookeeper";
     private static final String DIGEST_REALM = "zk-sasl-md5";
     private static final String SECTION_PROPERTY = "zookeeper.sasl.clientconfig";
-    private static final long RENEWAL_PAUSE_MS = TimeUnit.MINUTES.toMillis(1);
+    private static final long RENEWAL_RETRY_MS = TimeUnit.MINUTES.toMillis(1);
 
     private final JaasSection section;
     private final String service;
-    /** Null if the principal is derived from the service name and each server's host name. */
+    /** The servers' Kerberos principal; null if it is derived from the service name and each server's host name. */
     private final String serverPrincipal;
 
     private final boolean canonicalHostNames;
 
-    /** Null until first needed. Guarded by this. */
-    private JaasLogin login;
+    /** The credentials that JAAS has obtained; null until first needed. Guarded by this. */
+    private JaasLogin credentials;
 
     /** The wall-clock time in ms at which the ticket is due for renewal. Written under this object's monitor, read by any thread. */
     private volatile long renewalMs = Long.MAX_VALUE;
@@ -65,7 +65,7 @@ public final class SaslLogin {
     }
 
     /**
-     * Returns a copy for servers with this Kerberos principal, {@code name/host}. The default is
+     * Returns a copy for servers with this Kerberos principal, which has the form {@code name/host}. The default is
      * {@code zookeeper/<host of the server>}.
      */
     public SaslLogin toServer(String principal) {
@@ -117,7 +117,7 @@ public final class SaslLogin {
     public SaslInitiator begin(InetSocketAddress server) throws SaslException {
         JaasLogin current;
         try {
-            current = login();
+            current = currentCredentials();
         } catch (LoginException refused) {
             throw new SaslException(refused.getMessage(), refused);
         }
@@ -154,19 +154,19 @@ public final class SaslLogin {
         }
     }
 
-    private synchronized JaasLogin login() throws LoginException {
-        if (login == null) {
-            login = JaasLogin.open(section);
-            renewalMs = login.renewalMs();
+    private synchronized JaasLogin currentCredentials() throws LoginException {
+        if (credentials == null) {
+            credentials = JaasLogin.open(section);
+            renewalMs = credentials.renewalMs();
         } else {
             try {
-                keepFresh(); // The ticket was not renewed while no client was open.
+                keepFresh(); // The ticket is not renewed while no client is open, so it may be stale.
             } catch (LoginException refused) {
                 LoggerFactory.getLogger(SaslLogin.class)
                         .warn("Cannot renew the Kerberos ticket; trying the old ticket. {}", refused.getMessage());
             }
         }
-        return login;
+        return credentials;
     }
 
     /** Returns whether the Kerberos ticket is due for {@linkplain #keepFresh renewal}. */
@@ -182,9 +182,9 @@ public final class SaslLogin {
      */
     public synchronized void keepFresh() throws LoginException {
         if (isStale()) {
-            renewalMs = System.currentTimeMillis() + RENEWAL_PAUSE_MS;
-            login.renew();
-            renewalMs = login.renewalMs();
+            renewalMs = System.currentTimeMillis() + RENEWAL_RETRY_MS;
+            credentials.renew();
+            renewalMs = credentials.renewalMs();
         }
     }
 

@@ -56,7 +56,7 @@ public final class Tls {
         return new Tls(values);
     }
 
-    /** Returns a copy that presents the client certificate in the key store. Servers require one by default. */
+    /** Returns a copy that presents the client certificate in the key store. By default, servers require a client certificate. */
     public Tls showing(Path keyStore, String password) {
         return with("keyStore.location", keyStore.toString()).with("keyStore.password", password);
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentMap;
 public interface RecipeSupport {
 
     /**
-     * Returns the client's recipe support. For other implementations of {@link Client}, the recipes' steps run in that client's callbacks,
-     * and recipe objects share no state.
+     * Returns the client's recipe support. If the client does not implement this interface, returns a fallback. With the fallback, the
+     * recipes' internal work runs in the client's ordinary callbacks, and recipe objects share no state.
      */
     static RecipeSupport of(Client client) {
         if (client instanceof RecipeSupport support) {
@@ -45,12 +45,12 @@ public interface RecipeSupport {
     }
 
     /**
-     * Returns a view of the same session whose results, events and session states bypass the application's callback queue. They are
-     * delivered one at a time and in the server's order. Code that runs there must not block, so it must neither call the application nor
-     * complete a future that the application holds.
+     * Returns the view of the session on which recipes run their internal steps. Its results, events and state changes bypass the
+     * application's callback queue. They are delivered one at a time and in the server's order. Code that handles them must not block, so
+     * it must neither call the application nor complete a future that the application holds.
      *
-     * <p>The view's state is connected only while a server has confirmed the session within 2/3 of its timeout. Its session listeners also learn
-     * when that deadline passes, and when a server confirms the session again.
+     * <p>The view reports a connected state only while a server has responded to a request that was sent within the last 2/3 of the session
+     * timeout. The view's session listeners are notified when that stops being true, and when it becomes true again.
      */
     Client steps();
 
@@ -58,14 +58,17 @@ public interface RecipeSupport {
     void callBack(Runnable task);
 
     /**
-     * Adds {@code change} to the number of recipe results that the application has not received yet. Returns how many more results
-     * {@code outstandingMax} allows.
+     * Adds {@code change} to the number of recipe results that the application has not received yet. Returns how many more results the
+     * client's {@code outstandingMax} setting allows.
      */
     int countResults(int change);
 
     /** Returns the state that all recipe objects of this client and its views share. A recipe removes its entries when it is done. */
     ConcurrentMap<String, Object> shared();
 
-    /** Whether the client would send a transaction of this size. Throws if the default ACL fails for one of its creates. */
+    /**
+     * Returns whether the transaction is within the client's request size limit. Throws an exception if the application's default ACL
+     * function fails for one of the transaction's creates.
+     */
     boolean fits(Transaction transaction);
 }

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
  *
  * <table>
  *   <caption>The meters, each with the tag {@code client}</caption>
- *   <tr><th>{@code paddock.client.requests}</th><td>timer, from the call to its result; by {@code operation} and {@code outcome}: {@code ok},
- *       {@code refused}, {@code did_not_happen}, {@code may_have_happened}, {@code cancelled}</td></tr>
+ * <tr><th>{@code paddock.client.requests}</th><td>a timer from the call to its result, tagged with {@code operation} and {@code outcome}:
+ * {@code ok}, {@code refused}, {@code did_not_happen}, {@code may_have_happened}, {@code cancelled}</td></tr>
  *   <tr><th>{@code paddock.client.connected}</th><td>1 while at least one client with this name is connected, else 0</td></tr>
  *   <tr><th>{@code paddock.client.connections.lost}</th><td>connections that broke</td></tr>
  *   <tr><th>{@code paddock.client.sessions.expired}</th><td>sessions that were lost, with their ephemeral znodes</td></tr>
@@ -34,7 +34,7 @@ public final class ClientMetrics implements RequestListener, SessionListener {
 
     /**
      * The number of connected clients, by registry and name. A registry keeps only the first gauge with the same name and tags, so all
-     * instances must update the state behind that gauge. Guarded by the map's monitor.
+     * instances must update the counter that this gauge reads. Guarded by the map's monitor.
      */
     private static final Map<MeterRegistry, Map<String, AtomicInteger>> CONNECTED_CLIENTS = new WeakHashMap<>();
 

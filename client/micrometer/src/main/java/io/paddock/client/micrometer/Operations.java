@@ -17,7 +17,7 @@ final class Operations {
         return operation.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the outcome's tag value. The failure is null if the request succeeded. */
+    /** Returns the outcome's tag value. {@code failure} is null if the request succeeded. */
     static String outcome(Throwable failure) {
         if (failure == null) {
             return "ok";
