@@ -147,9 +147,12 @@ class CheckTest(RepositoryCase):
             self.skipTest("a container needs root")
         self.commit("src-test/release/container", '#!/bin/sh\necho "$@" >>../ran')
         self.define(a={"command": "false", "tests": ("OneTest",)}, b={"command": "echo b >>../ran", "own_machine": True})
+        self.assertEqual(self.check(), {"a": "FAILED", "b": "passed"})
         self.assertEqual(self.check("--container"), {"a": "passed", "b": "passed"})
-        self.assertEqual((self.work / "clone-release-check/ran").read_text(), "release a\nb\n")
-        self.assertEqual(self.output.count("in a container"), 1)
+        self.assertEqual((self.work / "clone-release-check/ran").read_text(), "b\nrelease a\n")
+        self.assertEqual(self.check("--status"), {"a": "passed", "b": "passed"})
+        self.commit(".github/workflows/suites.yml")
+        self.assertEqual(self.check("--container", "--status"), {"a": "to do", "b": "passed"})
 
     def test_a_step_that_hangs_fails(self) -> None:
         self.define(a={"command": "tail -f /dev/null", "minutes_max": 0.002})
