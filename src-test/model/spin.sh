@@ -15,7 +15,7 @@ compile() {
   # Lines of the form "#define RULE NUMBER".
   rules=$(sed -n '/The rules/,/define rule/p' "$1" | grep '^#define [A-Z]')
   build=$(mktemp -d)
-  trap 'rm -rf "$build"' EXIT
+  trap 'wait; rm -rf "$build"' EXIT
   cd "$build" || exit
   cp "$1" .
   spin -a "$model"
@@ -27,6 +27,15 @@ rule_names() {
   awk '{ print $2 }' <<<"$rules" | sort
 }
 
+# in_two_processes FUNCTION: runs the function's searches on two cores. Both processes go through all searches, and the first to reach one runs it.
+in_two_processes() {
+  "$1" &
+  "$1"
+  wait $!
+}
+
+searches=0
+
 # search RESULT LABEL RULE: searches without that rule, which may be empty, and exits unless the search has that result.
 search() {
   local result=incomplete rule=$3
@@ -34,9 +43,15 @@ search() {
   [ -z "$rule" ] || WITHOUT=$(awk -v rule="$rule" '$2 == rule { print $3 }' <<<"$rules")
   : "${WITHOUT:?$rule is not a rule of $model}"
   [ "$1" != reachable ] || WITNESS=1
-  rm -f "$model.trail"
+  searches=$((searches + 1))
+  if ! mkdir "$build/$searches" 2>/dev/null; then
+    [ -d "$build/$searches" ] && return
+    echo "The model check failed: cannot create $build/$searches" >&2
+    exit 1
+  fi
+  cd "$build/$searches" || exit
   # -E: a run may end when its epochs are used up. -b: reaching the depth limit is an error.
-  ./pan -E -b -n >output 2>&1 || true
+  ../pan -E -b -n >output 2>&1 || true
   if grep -q 'assertion violated.*witness' output; then
     result=reachable
   elif grep -qE 'assertion violated.*(lacksCommit|committed)' output; then
@@ -53,7 +68,7 @@ search() {
     if [ "$result" = incomplete ]; then
       cat output
     elif [ -e "$model.trail" ]; then
-      ./pan -S | grep '^[0-2] '
+      ../pan -S | grep '^[0-2] '
     fi
     echo "The model check failed: the result is '$result', expected '$1'" >&2
     exit 1
