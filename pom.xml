@@ -63,6 +63,9 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
     <!-- A pattern of further files that the linter skips. It matches none, except in the profile format-changed-files. -->
     <lint.unchanged>(?!)</lint.unchanged>
+    <!-- These two tell .mvn/stale-classes.xml how much the linter checks. -->
+    <lint.level/>
+    <lint.scope>and all others</lint.scope>
 
     <netty.version>4.2.22.Final</netty.version>
     <!-- Netty's BOM selects 2.0.86, whose BoringSSL has CVE-2026-35189. Remove this override when the BOM selects 2.0.87 or later. -->
@@ -313,6 +316,10 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
+            <!-- Not jar, because each build packs all jars again. .mvn/stale-classes.xml looks at their classes instead. -->
+            <fileExtensions>
+              <fileExtension>class</fileExtension>
+            </fileExtensions>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile,-options,-serial</arg>
               <arg>-Werror</arg>
@@ -480,6 +487,19 @@
                 <condition property="paddock.commit" value="${commit.archive}" else="unknown">
                   <matches string="${commit.archive}" pattern="^[0-9a-f]{40}"/>
                 </condition>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>stale-classes</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="stale.root" location="${maven.multiModuleProjectDirectory}"/>
+                <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/stale-classes.xml" inheritRefs="true"/>
               </target>
             </configuration>
           </execution>
@@ -654,6 +674,7 @@
       </activation>
       <properties>
         <lint.unchanged>(?!.*/(${lint.changed})).*</lint.unchanged>
+        <lint.scope/>
       </properties>
       <build>
         <plugins>
@@ -801,25 +822,36 @@
           <name>!idea.maven.embedder.version</name>
         </property>
       </activation>
+      <properties>
+        <lint.level>changed files ${lint.scope}</lint.level>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
+              <!-- As a dependency, Error Prone is loaded once. As a javac plugin, it would be loaded and JIT-compiled again for each compilation. -->
+              <dependencies>
+                <dependency>
+                  <groupId>org.codehaus.plexus</groupId>
+                  <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                  <!-- The version of plexus-compiler that maven-compiler-plugin uses. -->
+                  <version>2.15.0</version>
+                </dependency>
+                <dependency>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </dependency>
+              </dependencies>
               <configuration>
+                <compilerId>javac-with-errorprone</compilerId>
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-(test-)?sources/.*|${lint.older})|${lint.unchanged}</arg>
+                  <arg>-XepExcludedPaths:.*/(target/generated-(test-)?sources/.*|${lint.older})|${lint.unchanged}</arg>
                 </compilerArgs>
-                <annotationProcessorPaths combine.children="append">
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${errorprone.version}</version>
-                  </path>
-                </annotationProcessorPaths>
               </configuration>
             </plugin>
           </plugins>

@@ -41,6 +41,13 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
     </dependency>
+    <!-- For StaleClassesTest: the version that maven-antrun-plugin uses. -->
+    <dependency>
+      <groupId>org.apache.ant</groupId>
+      <artifactId>ant</artifactId>
+      <version>1.10.12</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
