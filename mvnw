@@ -102,4 +102,6 @@ check_archive() {
 
 find_jdk
 maven=$(path_maven) || maven=$(own_maven)
+# A first build would print thousands of lines about downloads. Scripts pass -B, and .mvn/first-build.sh needs these lines.
+[[ " $* " == *" -B "* ]] || set -- --no-transfer-progress "$@"
 exec "$maven" "$@"

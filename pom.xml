@@ -19,6 +19,7 @@
 
   <modules>
     <module>bom</module>
+    <module>./src-test/support/log</module>
     <module>common</module>
     <module>client</module>
     <module>client/cli</module>
@@ -60,7 +61,12 @@
     <!-- Two test JVMs at a time: most tests use one core, or wait. -->
     <forkCount>2</forkCount>
     <!-- The default tier's JVMs end before the optimizing compiler pays off. The long tier runs the unit tests with it. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC ${test.hugePages}</argLine>
+    <test.hugePages/>
+    <!-- Only failed tests print their output: see src-test/support/log. -->
+    <test.quiet>true</test.quiet>
+    <!-- Omits Surefire's two lines for each class. Its option printSummary would also omit the totals. -->
+    <test.hideClasses>${test.quiet}</test.hideClasses>
     <!-- A pattern of further files that the linter skips. It matches none, except in the profile format-changed-files. -->
     <lint.unchanged>(?!)</lint.unchanged>
     <!-- These two tell .mvn/stale-classes.xml how much the linter checks. -->
@@ -337,9 +343,14 @@
           <configuration>
             <enableAssertions>true</enableAssertions>
             <trimStackTrace>false</trimStackTrace>
+            <statelessTestsetInfoReporter>
+              <disable>${test.hideClasses}</disable>
+            </statelessTestsetInfoReporter>
             <systemPropertyVariables>
               <!-- The root of the checkout: fixtures, scripts, the exploded distribution and Apache's jars are found below it. -->
               <paddock.root>${maven.multiModuleProjectDirectory}</paddock.root>
+              <test.log>${project.build.directory}/surefire-reports/output-${surefire.forkNumber}.txt</test.log>
+              <test.quiet>${test.quiet}</test.quiet>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -545,7 +556,9 @@
       </activation>
       <properties>
         <excludedGroups>extended</excludedGroups>
-        <argLine/>
+        <argLine>-XX:+UseSerialGC ${test.hugePages}</argLine>
+        <!-- A module can take many minutes, so show the progress. -->
+        <test.hideClasses>false</test.hideClasses>
       </properties>
     </profile>
     <profile>
@@ -558,9 +571,22 @@
       <properties>
         <groups>extended</groups>
         <excludedGroups/>
+        <test.hideClasses>false</test.hideClasses>
       </properties>
     </profile>
-    <!-- A test that -Dtest names runs, whatever its tier. -->
+    <!-- With huge pages, a test that allocates much needs at least a tenth less CPU time in a virtual machine. Only Linux has the option. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <test.hugePages>-XX:+UseTransparentHugePages</test.hugePages>
+      </properties>
+    </profile>
+    <!-- A test that -Dtest names runs, whatever its tier, and prints its output at once. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -570,6 +596,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <test.quiet>false</test.quiet>
       </properties>
     </profile>
     <!-- Test JVMs get JaCoCo's agent. The profile of the same name in server/pom.xml covers the processes that they start. -->
@@ -748,6 +775,26 @@
         <dependency>
           <groupId>org.assertj</groupId>
           <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- Only for modules with tests, because the parent and the log's own module cannot depend on it. -->
+    <profile>
+      <id>test-log</id>
+      <activation>
+        <property>
+          <name>!paddock.firstStart</name>
+        </property>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.paddock</groupId>
+          <artifactId>paddock-test-log</artifactId>
+          <version>${project.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

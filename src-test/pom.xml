@@ -14,7 +14,7 @@
 
   <properties>
     <!-- These tests wait for servers more than they compute. -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC ${test.hugePages}</argLine>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -43,4 +43,19 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <!-- Many of the long tests wait for a timeout. A third test JVM uses the cores in that time. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>long</name>
+        </property>
+      </activation>
+      <properties>
+        <forkCount>3</forkCount>
+      </properties>
+    </profile>
+  </profiles>
 </project>

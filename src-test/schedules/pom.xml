@@ -15,7 +15,7 @@
   <properties>
     <module.name>io.paddock.tests.schedules</module.name>
     <!-- Lincheck attaches an agent, and reads the fields of every object that a test can reach. -->
-    <argLine>--add-opens java.base/java.util=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1</argLine>
+    <argLine>--add-opens java.base/java.util=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1 ${test.hugePages}</argLine>
     <!-- Lincheck would treat each coverage probe as a write to shared memory. -->
     <jacoco.skip>true</jacoco.skip>
     <maven.install.skip>true</maven.install.skip>
