@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  *       lets the write be submitted first, but is served before the write is applied, by this loop or by the replica.
  *   <li>An event precedes every response that shows its cause: reads are served only when the {@link StreamCursor} has processed all
  *       applied transactions. The cursor delivers the events of a write before the response to that write.
- *   <li>A read that is too long for the tree lock is served from a frozen image of the tree. That happens right after the lock is released,
+ *   <li>A read that would hold the tree lock too long is served from a frozen image of the tree. That happens right after the lock is released,
  *       before the cursor moves again. So it stays in order, and its watches miss no change.
  *   <li>A read sees the writes of the session's older connections: it waits for its connection's <em>session marker</em>, the transaction
  *       that the leader commits for a reconnect. A write or a sync need not wait, because the leader orders it after that marker.
@@ -295,8 +295,8 @@ public final class RequestOrder {
 
     /**
      * Returns false if the write must wait for the requests in flight. This applies to large deletes and to closeSession. Closing a local
-     * session creates no transaction. So the replica would not look up the deferred reads before it, and its response would overtake the
-     * writes in flight.
+     * session creates no transaction. So the replica would not serve the deferred reads that precede the close, and the response to the close
+     * would overtake the writes in flight.
      */
     private boolean maySubmit(Request write, RequestQueue queue) {
         if (queue.firstInFlight() != null && isLargeDelete(write)) {
@@ -433,8 +433,8 @@ public final class RequestOrder {
                 close.accept(connection); // The read can no longer be served in order.
             }
         }
-        // The batch stays in memory until the slowest loop has passed it, and no memory limit accounts for these reads
-        // any more.
+        // The answer is part of an applied batch, which stays in memory until every event loop has processed it.
+        // No memory limit accounts for these reads any more, so release them now.
         overtaken.clear();
         if (!answer.readsBefore().isEmpty()) {
             answer.readsBefore().clear();

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * <ol>
  *   <li>its own disk slows down or blocks the ensemble ({@link LeaderDisk});
  *   <li>it has received no heartbeats from a quorum for too long ({@link QuorumTimeout});
- *   <li>no quorum has responded and acknowledged for a tick (hazard H30);
+ *   <li>for a tick, it has had no quorum of followers that respond and acknowledge its proposals (hazard H30);
  *   <li>it has no quorum, and the voters that it needs are looking for another leader, for example after a long pause of this leader;
  *   <li>a voter has promised a later epoch.
  * </ol>
@@ -42,7 +42,10 @@ public final class StepDownChecks {
     private final TreeMap<Long, Long> lastVotesMs = new TreeMap<>();
 
     private long noQuorumSinceMs = NEVER;
-    /** How long this leader had already received nothing from a quorum when the connections to that quorum closed. */
+    /**
+     * The time without heartbeats from a quorum, as of the last check at which the quorum was still connected. It counts toward the tick
+     * that the leader waits for a new quorum.
+     */
     private long silentBeforeMs;
 
     public StepDownChecks(
