@@ -19,7 +19,7 @@
 
   <modules>
     <module>bom</module>
-    <module>./src-test/support/log</module>
+    <module>src-test/support/log</module>
     <module>common</module>
     <module>client</module>
     <module>client/cli</module>

@@ -123,9 +123,9 @@ def suite(jdk: int) -> list[Step]:
     """-Dtest selects the tests of all tiers, and -Dlong makes them run at CI's size."""
     common = {"suite": True, "skips": SUITE_SKIPS + (NEED_A_NEWER_JDK if jdk == 17 else ()), "jdk": jdk, "root": True, "nights": NIGHTS_OF_JDK[jdk]}
     rest = ",".join(["**/*Test", "!**/*$*", *(f"!io/paddock/{package}/**/*" for package, _, _ in SUITE_PARTS.values())])
-    steps = [Step(f"jdk{jdk}-rest", f"{VERIFY} -Dlong '-Dtest={rest}'", EVERYTHING, programs=SUITE_PROGRAMS, lint=True, **common)]
+    steps = [Step(f"jdk{jdk}-rest", f"{VERIFY} -Dlong -Dtest.quiet '-Dtest={rest}'", EVERYTHING, programs=SUITE_PROGRAMS, lint=True, **common)]
     for name, (package, module, reads) in SUITE_PARTS.items():
-        command = f"{VERIFY} -Dlong -pl {module} -am '-Dtest=io/paddock/{package}/**/*Test'"
+        command = f"{VERIFY} -Dlong -Dtest.quiet -pl {module} -am '-Dtest=io/paddock/{package}/**/*Test'"
         programs = SUITE_PROGRAMS + (BROWSER if name == "server" else ())
         steps.append(Step(f"jdk{jdk}-{name}", command, (module + "/", *reads), programs=programs, **common))
     return steps
@@ -151,7 +151,7 @@ STEPS = [
         packages=("libc6-dev",),
         jdk=None,
     ),
-    # The other occasions have larger steps in place of the next three. The first build must be one with the linter, or it finds nothing to compile.
+    # The other occasions have larger steps in place of the next three.
     verify("long-tier", "-Dlong", "change", long_tier_parts()),
     Step(
         "previous-release",
