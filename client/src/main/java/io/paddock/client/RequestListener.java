@@ -16,8 +16,9 @@ public interface RequestListener {
      *
      * @param path the path as the caller gave it, or null for an operation without a path
      * @return a callback for the outcome, or null if none is needed. The callback runs once. Its argument is null after a success, a
-     *     {@link ClientException} after a failure, or the cancellation exception if the caller has cancelled. It runs in the thread that
-     *     delivers the result. It runs before the caller gets the result, unless the caller cancels the request at the same moment.
+     *     {@link ClientException} after a failure, or the exception with which the caller has cancelled or failed the future, for example
+     *     on a timeout. It runs in the thread that delivers the result. It runs before the caller gets the result, unless the caller
+     *     cancels the request at the same moment.
      */
     Consumer<Throwable> onRequest(OpCode operation, String path);
 }

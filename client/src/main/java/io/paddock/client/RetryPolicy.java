@@ -18,7 +18,8 @@ import java.util.random.RandomGenerator;
  * </ul>
  *
  * <p>Writes keep the order of the calls, because requests that are not sent yet wait until the retry has been sent. A repeated read may see
- * writes that were submitted after it. No request is retried in a {@linkplain ClientBuilder#renewSession renewed session}.
+ * writes that were submitted after it. When the session expires, all pending requests fail, including those that were never sent. The client
+ * does not send them in a {@linkplain ClientBuilder#renewSession renewed session}.
  */
 public final class RetryPolicy {
 

@@ -77,7 +77,10 @@ public final class SubtreeDelete {
         this.result = new Steps<>(client);
     }
 
-    /** Implements {@code Client.deleteRecursive}. If the path is {@code /}, it deletes every znode that can be deleted, and then fails. */
+    /**
+     * Implements {@code Client.deleteRecursive}. If the path is {@code /} and the client has no chroot, this method deletes every znode
+     * that can be deleted, and then fails.
+     */
     public static CompletableFuture<Void> start(Requests client, String root) {
         return new SubtreeDelete(client, Extensions.of(client), root, BATCH_SIZE, BATCH_BYTES).run();
     }

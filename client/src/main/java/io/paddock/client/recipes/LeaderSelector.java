@@ -253,8 +253,8 @@ public final class LeaderSelector implements AutoCloseable {
     }
 
     /**
-     * Interrupts the task if the znode is lost, or if no server has recently confirmed that the session is alive. The session check needs
-     * only the clock, so it works even if the application blocks the I/O thread or a request listener.
+     * Interrupts the task if the znode or the connection is lost, or if no server has recently confirmed that the session is alive. The
+     * session check needs only the clock, so it works even if the application blocks the I/O thread or a request listener.
      */
     private synchronized void checkTask() {
         if (!leading || interrupted) {

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  * and only if the znode still has the version that was checked.
  *
  * <p>Within one client, a new {@code PersistentNode} replaces any earlier instance for the same path, and takes over its znode.
+ * Instances with sequential znodes do not replace each other.
  *
  * <p>Thread-safe.
  */
@@ -91,8 +92,9 @@ public final class PersistentNode implements AutoCloseable {
 
     /**
      * Creates the znode and its missing parents, and keeps the znode until {@link #close}. A sequential znode gets the prefix
-     * {@code _c_<uuid>-}, and a new name each time it is created. If this client already has a {@code PersistentNode} for the path, the
-     * earlier recipe stops: its {@code update} fails, and its {@code close} does not delete the znode.
+     * {@code _c_<uuid>-}, and a new name each time it is created. If the znode is not sequential and this client already has a
+     * {@code PersistentNode} for the path, the earlier recipe stops: its {@code update} fails, and its {@code close} does not delete the
+     * znode.
      *
      * @throws IllegalArgumentException if the znode is not ephemeral
      */

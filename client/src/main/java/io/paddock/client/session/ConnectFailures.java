@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Logs a warning when connection attempts have failed on all servers, at most once in 30 s. A single unreachable server causes no warning,
- * because that is normal while other servers work.
+ * Logs a warning when connection attempts have failed on all servers, at most once in 30 s. One unreachable server among working servers
+ * is normal, and causes no warning.
  *
  * <p>Owned by the I/O thread.
  */

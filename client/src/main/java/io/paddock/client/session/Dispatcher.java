@@ -267,8 +267,8 @@ final class Dispatcher {
     }
 
     /**
-     * Fails all calls because the session has expired or was closed. No call is retried in the next session, because its caller may rely on
-     * a lock that was lost with the old session.
+     * Fails all calls because the session has expired or was closed, or because authentication has failed. No call is sent in the next
+     * session, because its caller may rely on a lock that was lost with the old session.
      */
     void failAll(ErrorCode error, String why) {
         cancelBackoff();

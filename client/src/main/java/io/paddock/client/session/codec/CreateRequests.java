@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Builds every create request of a client, single or in a transaction, so that the default ACL is always applied.
+ * Builds every create request of a client, single or in a transaction, so that each znode without its own ACL gets the default ACL.
  *
  * @param defaultAcl returns the default ACL for a path; null if the client has no default ACL
  */

@@ -33,7 +33,7 @@ public record SubtreeImport(
      * The result of an import. Each znode of the export is counted in exactly one of the first five components.
      *
      * @param numberWarnings the number of warnings about sequence counters and data versions that may remain too low
-     * @param lacksNumbers true if the export has no sequence counters and data versions
+     * @param lacksNumbers true if the export lacks the sequence counter and data version of at least one znode
      * @param numberNotes messages for the user about the raised data versions and the advanced sequence counters
      * @param replaceable true if overwriting would let at least one refused znode be imported
      * @param denied true if at least one znode was refused for a missing permission

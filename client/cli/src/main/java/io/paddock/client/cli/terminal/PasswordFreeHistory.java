@@ -42,7 +42,7 @@ final class PasswordFreeHistory extends DefaultHistory {
      * replaced by a new file. Replacing it would leave the passwords readable through other hard links. It would also fail in a read-only
      * directory, or if the file is mounted into a container.
      *
-     * @param exclusive false if other programs may share the file; lines that do not start with a known command are then kept
+     * @param exclusive false if other programs may share the file; only entries that match the patterns for credentials are then removed
      */
     void clean(Path file, boolean exclusive) throws IOException {
         if (!Files.isRegularFile(file)) {
