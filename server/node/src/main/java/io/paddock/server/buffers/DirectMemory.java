@@ -10,7 +10,7 @@ public final class DirectMemory {
 
     private DirectMemory() {}
 
-    /** Prepares a partial frame to wait for more bytes, by moving it to the heap if direct memory is scarce. Takes ownership of the buffer. */
+    /** Moves input that has to wait, such as a partial frame, to the heap if direct memory is scarce. Takes ownership of the buffer. */
     public static ByteBuf toWait(ByteBuf partial) {
         if (!IS_SCARCE || !partial.isDirect()) {
             return partial;

@@ -19,7 +19,10 @@ import java.util.Set;
  */
 public final class JournalReader {
 
-    /** The number of events that a search returns, divided among its sessions. Each session gets at least {@link #SESSION_EVENTS_MIN}. */
+    /**
+     * The limit on session events that the sessions of a search share. The limit per session is at least {@link #SESSION_EVENTS_MIN}.
+     * Server events have a separate limit.
+     */
     private static final int SESSION_EVENTS = 400;
 
     private static final int SESSION_EVENTS_MIN = 8;

@@ -193,7 +193,7 @@ public sealed interface SessionEvent extends JournalEvent {
     }
 
     /**
-     * This server has applied the transaction that closes the session, after a client's request or an expiry.
+     * This server has applied the transaction that closes the session, after a client's request, an operator's action or an expiry.
      *
      * @param byClient true if the transaction has the cxid of a client's request
      */

@@ -27,7 +27,10 @@ record SameOriginCheck(BrowserGuard browsers) {
     /** This header carries the token of a {@link ConsoleSession}, or any value before the page has a token. */
     static final String HEADER = Sender.CONSOLE_HEADER;
 
-    /** Throws a {@link Refusal} unless the {@code Host} header is an IP address or a known name of this server. */
+    /**
+     * Throws a {@link Refusal} unless the {@code Host} header is an IP address or a known name of this server. The configured name
+     * {@code *} allows every host.
+     */
     void checkName(HttpRequest request) {
         String reason = browsers.unknownHost(request.headers());
         if (reason != null) {

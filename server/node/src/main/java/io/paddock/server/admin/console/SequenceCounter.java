@@ -27,8 +27,9 @@ import java.util.concurrent.CompletableFuture;
  * Raises the data versions and sequence counters of imported znodes. A znode's sequence counter supplies the number of its next sequential
  * child.
  *
- * <p>{@link #raiseAll} uses Paddock's {@link RaiseVersions} request. If the server refuses that request, the web console calls
- * {@link #advance} instead. That method increments a counter by creating and deleting a child, once per step.
+ * <p>{@link #raiseAll} uses Paddock's {@link RaiseVersions} request. {@link #advance} increments a counter by creating and deleting a
+ * child, once per step. The web console calls {@link #advance} if the server refuses {@link RaiseVersions}, and to move a counter past the
+ * numbers in the names of imported children.
  */
 final class SequenceCounter {
 

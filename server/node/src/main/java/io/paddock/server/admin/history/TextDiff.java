@@ -50,7 +50,10 @@ public final class TextDiff {
         return diff;
     }
 
-    /** Returns the diff with each long changed line shortened to {@linkplain #excerpts excerpts} around the differences. */
+    /**
+     * Returns the diff with long replaced lines shortened to {@linkplain #excerpts excerpts} around the differences. Lines that were only
+     * added or only removed keep their full length.
+     */
     public static List<String> focus(List<String> diff) {
         List<String> focused = new ArrayList<>();
         for (int at = 0; at < diff.size(); ) {

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * @param certificates the sender's chain, with its own certificate first; empty if it presented none
  * @param provided the identities that a custom authentication provider gave this request; empty if it rejected the request, and null if no
  *     provider was called
- * @param isConsole true if the request has the {@link #CONSOLE_HEADER}. Any sender can set that header. Its only effect is that
+ * @param isConsole true if the request has the {@link #CONSOLE_HEADER}. Any sender can set that header, so this flag grants nothing.
  *     {@code paddock access} ignores the request when it drafts an access policy from the observed requests.
  */
 public record Sender(

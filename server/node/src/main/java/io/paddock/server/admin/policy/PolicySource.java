@@ -17,7 +17,8 @@ public interface PolicySource {
     List<PolicyGuard.Report> reports();
 
     /**
-     * Returns the connected clients in audit mode, by session ID. The policy records their violations, but does not refuse their requests.
+     * Returns the connected clients in audit mode, except the web console, by session ID. The policy records their violations, but does not
+     * refuse their requests.
      */
     Map<Long, Subject> auditedSessions();
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * Compares the recoveries that the servers report. A recovery is a run of {@code paddock recover}, which rebuilds an ensemble from one
  * server's data after a quorum loss. It starts a new epoch. The voters from before the loss are called the usual voters, and the recovery
- * is in progress until they have rejoined.
+ * is in progress until they have rejoined, or until an operator runs {@code paddock recover --end}.
  *
  * <p>An abandoned recovery attempt can have the highest epoch, so the epoch does not show which data to keep. This class advises discarding
  * data only if a recovery was made to replace that data, and the recovered servers are serving. Otherwise the operator must choose.

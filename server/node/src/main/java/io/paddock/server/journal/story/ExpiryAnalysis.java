@@ -245,8 +245,8 @@ final class ExpiryAnalysis {
     }
 
     /**
-     * Returns the longest time without a packet while the connection was open and the server was not paused. Only gaps that overlap the
-     * window are considered.
+     * Returns the longest time without a packet while the connection was open and the server was not paused. A gap counts only if it ends
+     * more than 1/3 of the timeout after the start of the window.
      */
     private long longestPacketGapMs() {
         Timeline server = last.server();
@@ -262,7 +262,7 @@ final class ExpiryAnalysis {
 
     /**
      * Returns the last refused reconnect in the second half of the window. Such a refusal shows that the client was still trying to
-     * reconnect.
+     * reconnect. Refusals because of an ended session or an unknown session secret are ignored.
      */
     private Optional<RecordedEvent<Refused>> lateRefusal() {
         Span secondHalf = new Span(expiredMs - timeoutMs / 2, expiredMs);
