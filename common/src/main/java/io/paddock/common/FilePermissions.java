@@ -77,8 +77,8 @@ public final class FilePermissions {
     }
 
     /**
-     * True if the group has a permission that other users lack. Only then can an inherited ACL entry grant extra access, because the group
-     * bits limit every named entry.
+     * True if the group has a read or write permission that other users lack. Only then can an inherited ACL entry grant extra access,
+     * because the group bits limit every named entry.
      */
     private static boolean groupHasMoreThanOthers(PosixFileAttributes attributes) {
         return PosixFilePermissions.toString(attributes.permissions()).matches("...r..-..|....w..-.");

@@ -88,8 +88,8 @@ public final class TextFile {
     }
 
     /**
-     * Detects the encoding of the text at the current position, and consumes only a byte order mark. Never reads beyond the first line, so
-     * it is safe to use on a pipe.
+     * Detects the encoding of the text at the current position, and consumes only a byte order mark. Does not wait for input beyond the
+     * first line, so it is safe to use on a pipe.
      */
     public static Charset begin(BufferedInputStream in, Charset defaultCharset) throws IOException {
         in.mark(3);

@@ -66,8 +66,8 @@ final class StaticServers {
     }
 
     /**
-     * Scans the class path for a subclass. A base class can have tests of its own, and JUnit does not tell an extension which classes will
-     * run later.
+     * Scans the class's own directory or jar for a subclass. A base class can have tests of its own, and JUnit does not tell an extension
+     * which classes will run later.
      */
     private static boolean hasSubclass(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();

@@ -22,8 +22,8 @@ public enum KeeperFeature {
     LIST_RECURSIVE(false);
 
     /**
-     * A getData of this path, or of {@link #API_VERSION_PATH}, identifies a ClickHouse client. The server then uses ClickHouse Keeper's
-     * variant of {@link MultiRead} on that connection.
+     * A getData of this path, or of {@link #API_VERSION_PATH}, switches the connection to ClickHouse Keeper's variant of {@link MultiRead},
+     * if Keeper's extensions are enabled. Paddock's own client also reads this path.
      */
     public static final Path FLAGS_PATH = Path.of("/keeper/feature_flags");
 

@@ -109,7 +109,7 @@ public final class WriteLedger<W> {
 
     /**
      * Called with the header of each response, including pings. Responses arrive in order, and every later write on the connection gets a
-     * higher zxid than the zxid in the response.
+     * higher zxid than the zxid in the response, unless the response is for a sync.
      */
     public void onResponse(int xid, OpCode type, long zxid) {
         if (TrackedXid.isTracked(xid)) {

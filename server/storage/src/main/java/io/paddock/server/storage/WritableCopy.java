@@ -13,8 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replaces a file that this process can read but not write with a writable copy. A server that ran as another user leaves such files.
- * ZooKeeper can start with them, because it never modifies an old log. Paddock needs the copy, because {@code LogRepair} does modify old
- * logs.
+ * ZooKeeper can start with them, because it does not modify an old log at startup. Paddock needs the copy, because {@code LogRepair} does.
  */
 final class WritableCopy {
 

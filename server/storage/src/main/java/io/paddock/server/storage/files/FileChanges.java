@@ -139,7 +139,7 @@ public final class FileChanges {
         }
     }
 
-    /** Writes the files and stops at the first failure without a rollback. Used by callers that cannot undo their earlier changes. */
+    /** Writes the files and stops at the first failure without a rollback. The files before the failed file keep their new content. */
     public void write() throws IOException {
         for (Change change : changes) {
             change.write(change.content);

@@ -80,8 +80,8 @@ final class NewestMatches implements ChangeVisitor {
     }
 
     /**
-     * True if the scan has seen a closeSession record that does not list its ephemerals. Only {@link LiveEphemerals} can find those
-     * deletions.
+     * True if the scan has seen a closeSession record that passes the query's filters and does not list its ephemerals. Only
+     * {@link LiveEphemerals} can find those deletions.
      */
     boolean metUnlistedClose() {
         return metUnlistedClose;

@@ -5,8 +5,8 @@ import io.paddock.common.Zxid;
 /**
  * The position of a znode change in the transaction logs.
  *
- * @param index the index of the change within its transaction. A multi has one change per operation, and a closeSession has one per deleted
- *     ephemeral.
+ * @param index the index of the change within its transaction. A multi numbers its parts, including those that change no znode. A
+ *     closeSession numbers the deleted ephemerals.
  */
 public record Position(long zxid, int index) implements Comparable<Position> {
 

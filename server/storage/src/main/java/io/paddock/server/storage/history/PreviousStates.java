@@ -23,7 +23,8 @@ import java.util.TreeMap;
 
 /**
  * Looks up the previous state for each change on a page of {@link HistorySearch} results. That is the value before a setData, the ACL
- * before a setAcl, or the mode (such as container or TTL) of a deleted znode.
+ * before a setAcl, or the mode (such as container or TTL) of a deleted znode. The mode is looked up only if the server has cleaned up the
+ * znode, or if the query omits routine changes.
  *
  * <p>The previous state comes from the last earlier write in the logs. If the logs have no such write, or if transactions are missing
  * between that write and the change, the state comes from a snapshot. The lookup holds only the paths of the page, so it needs no copy of

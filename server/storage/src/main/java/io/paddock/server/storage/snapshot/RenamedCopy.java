@@ -31,8 +31,8 @@ public final class RenamedCopy {
     }
 
     /**
-     * Like {@link #isBehindItsName}, but also checks a compressed file, which may require reading all of it. Call before deleting a
-     * snapshot.
+     * Like {@link #isBehindItsName}, but also checks a compressed file, if the number in its name has no hex letters. That may require
+     * reading the whole file. Call before deleting a snapshot.
      */
     public static boolean provesBehindItsName(Disk disk, SnapshotFile snapshot) throws IOException {
         return isOlderThanName(lastZxidEvenIfCompressed(disk, snapshot), snapshot);

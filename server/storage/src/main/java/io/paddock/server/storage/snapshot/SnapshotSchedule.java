@@ -319,7 +319,10 @@ public final class SnapshotSchedule {
         return true;
     }
 
-    /** True if the records and bytes since the last roll have reached a limit. If so, call {@link #tryEndFile} and then {@link #onRolled}. */
+    /**
+     * True if the records and bytes since the last call of {@link #onRolled} have reached a limit. If so, call {@link #tryEndFile} and then
+     * {@link #onRolled}.
+     */
     public synchronized boolean isDue(long records, long bytes) {
         hasUncoveredTxns = true;
         farFromNextSnapshot =

@@ -7,7 +7,7 @@ import io.paddock.server.space.DiskLevel;
  *
  * @param marginBytes a safety margin for the log's preallocation, and for the writes in flight while a new level takes effect
  * @param floorBytes below this, only deletes are accepted; 0 on a file system without the log
- * @param reserveBytes below this, writes that grow the tree are refused
+ * @param reserveBytes below this, writes that grow the tree are refused, except for small ephemeral znodes
  * @param warnBytes below this, the server warns and purges early
  */
 public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, long warnBytes) {

@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Slowing clients down is better than refusing their writes. So before the level gets worse, the policy pauses the log while
  * {@link SpaceReclaimer} frees space. Such a pause is called a hold. A hold lasts at most 1 s, but a busy machine may need much longer to
- * free the space. So when the free space is near the reserve, the log is held again each time it has grown by a fixed amount.
+ * free the space. So when the free space is near the reserve, the log is held again each time it has grown by 1/8 of the margin, provided
+ * that the reclaimer is likely to free space.
  *
  * <p>Owned by the log thread, except where a method says otherwise.
  */

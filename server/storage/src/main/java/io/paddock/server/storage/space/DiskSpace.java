@@ -25,7 +25,10 @@ public final class DiskSpace implements SnapshotGuard {
     /** The space that a start or an epoch change needs, plus enough for a few hundred sessions. */
     static final long MINIMUM_BYTES = 32 << 10;
 
-    /** The space that a server always leaves free, so that it can restart. It is 50% above the minimum, to allow for partly used blocks. */
+    /**
+     * The space that the log leaves free, so that the server can restart. It is 50% above {@link #MINIMUM_BYTES}, to allow for partly used
+     * blocks. A snapshot may leave as little as that minimum.
+     */
     static final long RESTART_BYTES = MINIMUM_BYTES + MINIMUM_BYTES / 2;
 
     /** The size of the reserve file on a disk with plenty of space. */

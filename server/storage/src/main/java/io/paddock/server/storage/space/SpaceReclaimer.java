@@ -145,7 +145,10 @@ final class SpaceReclaimer {
         }
     }
 
-    /** Called after each measurement of the disks. Starts a run if space is short or a reserve file should grow. */
+    /**
+     * Called after each measurement of the disks. Starts a run if space is short, if the tree {@linkplain #hasShrunk has shrunk}, or if a
+     * reserve file should grow. {@link #isDue} limits how often runs start.
+     */
     void onChecked(DiskUsage usage, long nowMs) {
         if (!space.isEnforced()) {
             return;

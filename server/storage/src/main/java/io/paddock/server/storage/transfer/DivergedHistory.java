@@ -27,8 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Saves a copy of the transactions that this server has and its leader lacks, before a truncation or the leader's snapshot removes them.
  * Usually they are the last, uncommitted proposals of a failed leader. They can also be acknowledged writes, if an operator has forced the
- * ensemble to start without this server. This server cannot distinguish the two cases, so it always saves a copy. No server reads the
- * copies.
+ * ensemble to start without this server. This server cannot distinguish the two cases, so it treats them alike. No server reads the copies.
  *
  * <p>Used once, by the log thread.
  */

@@ -31,9 +31,9 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * Changes this server's data files while it syncs with a leader: truncates the log, installs the leader's snapshot, and writes the epoch
- * files. The changes run on the log thread, in the order of the requests. A change's callback runs when the change is durable. A failure
- * terminates the process (hazard H41).
+ * Changes this server's data files for the replication protocol: truncates the log, installs a snapshot, and writes the epoch files. A
+ * leader uses this class too. The changes run on the log thread, in the order of the requests. A change's callback runs when the change is
+ * durable. A failure terminates the process (hazard H41).
  *
  * <p>The <em>quarantine marker</em> is a file that marks this server's data as untrusted (see {@link Quarantine}). A <em>recovery</em> is a
  * run of {@code paddock recover}, which rebuilds an ensemble after a quorum loss (see {@link RecoveryId}).

@@ -43,8 +43,8 @@ final class LoggedSpans implements Closeable {
     record Position(Path file, long offset, long zxid) {}
 
     /**
-     * If {@code earlier} is not null, the search starts at that position. The log must not have been truncated or replaced since the
-     * position was taken.
+     * If {@code earlier} precedes the first transaction in the same file, the search skips the records before that position. It may be
+     * null. The log must not have been truncated or replaced since the position was taken.
      */
     LoggedSpans(Disk disk, Path directory, List<MissingTxnRange.Span> spans, Position earlier, LogIndex index)
             throws IOException {
