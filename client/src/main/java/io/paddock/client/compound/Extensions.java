@@ -31,8 +31,8 @@ public interface Extensions {
 
     /**
      * Raises a znode's data version and its counter for sequential children. The result is false if the server or its leader does not
-     * support the request. If the server refuses the request for another reason, the future fails, whereas the other methods of this
-     * interface never fail on a refusal.
+     * support the request. If the server refuses the request for another reason, the future fails. The other methods of this
+     * interface fail on a refusal only if the server demands authentication, which ends the session.
      */
     default CompletableFuture<Boolean> tryRaiseVersions(String path, int nextSequence, int dataVersion) {
         return CompletableFuture.completedFuture(false);
