@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits two kinds of memory in one event loop: the heap of sockets that have no session, and the buffers of incomplete requests. When
- * either limit is reached, the loop closes the socket that has waited longest. So a new client or a four-letter command is always admitted.
- * Owned by the event loop.
+ * either limit is reached, the loop closes the socket that has waited longest. So these limits never refuse a new client or a four-letter
+ * command. Owned by the event loop.
  */
 final class SocketMemory {
 

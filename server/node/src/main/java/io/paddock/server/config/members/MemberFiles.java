@@ -59,7 +59,7 @@ public final class MemberFiles {
 
     /**
      * Returns the path at which a command-line tool stores a companion file. The name of a companion file is the name of the configuration
-     * file plus the suffix.
+     * file plus the suffix. If the configuration file is mounted, the name also has the prefix {@code mounted-}.
      */
     public static Path companion(Path file, Path dataDir, String suffix) throws IOException {
         String name = file.getFileName() + suffix;

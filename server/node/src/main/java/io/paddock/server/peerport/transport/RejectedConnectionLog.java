@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the connections that a port closes because they sent invalid input. Each remote address has its own {@link LogLimiter}, so that a
- * port scanner cannot hide a misconfigured server. Owned by the event loop.
+ * Logs the connections that a port closes because they sent invalid input, failed to authenticate, or did not identify themselves in time.
+ * Each remote address has its own {@link LogLimiter}, so that a port scanner cannot hide a misconfigured server. Owned by the event loop.
  */
 public final class RejectedConnectionLog {
 

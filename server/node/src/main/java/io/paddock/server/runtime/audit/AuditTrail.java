@@ -76,7 +76,7 @@ public final class AuditTrail {
         }
     }
 
-    /** A failed multi produces one event. A successful multi produces one event per operation. */
+    /** A failed multi produces one event. A successful multi produces one event per audited operation. */
     private void collectMulti(WriteRequest request, Outcome outcome) {
         List<Outcome> parts = outcome.parts();
         boolean done = parts != null && parts.stream().allMatch(part -> part.err() == 0);

@@ -208,8 +208,8 @@ public final class Database {
     }
 
     /**
-     * Returns the options of the snapshot schedule. They limit the size of log files only if autopurge runs with its default settings. The
-     * limit causes additional snapshots, which would otherwise only use more disk space.
+     * Returns the options of the snapshot schedule. They limit the size of log files only if autopurge runs and
+     * {@code autopurge.purgeInterval} is not set. The limit causes additional snapshots, which would otherwise only use more disk space.
      */
     private SnapshotSchedule.Options scheduleOptions() {
         SnapshotSchedule.Options options = StorageSettings.schedule(config);
@@ -376,8 +376,8 @@ public final class Database {
     }
 
     /**
-     * Returns true if autopurge runs. Unless the operator has configured autopurge, it is off if the directory has files that another
-     * server wrote, such as ZooKeeper. ZooKeeper deletes nothing by default, and the operator may rely on that.
+     * Returns true if autopurge runs. Unless {@code autopurge.purgeInterval} is set, autopurge is off if the directory has files that
+     * another server wrote, such as ZooKeeper. ZooKeeper deletes nothing by default, and the operator may rely on that.
      */
     private boolean purges() {
         PurgeConfig purge = config.purge();

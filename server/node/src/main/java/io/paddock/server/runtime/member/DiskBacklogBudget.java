@@ -4,8 +4,9 @@ import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.tree.Tree;
 
 /**
- * The heap budget for transactions that have not been written to disk yet (decision 0031). The budget is half of the free heap. The tree,
- * the old znode versions that running snapshots retain, and the clients' connections and watches all count as used heap.
+ * The heap budget for transactions that have not been written to disk yet (decision 0031). The budget is half of the free heap, but has a
+ * minimum (see {@link MemoryBudget#diskBacklogBytes}). The tree, the old znode versions that running snapshots retain, and the clients'
+ * connections and watches all count as used heap.
  *
  * <p>Owned by the replica thread.
  */

@@ -195,7 +195,10 @@ final class PeerNetwork implements PeerEvents {
                 && (type == PacketType.PROPOSAL || type == PacketType.INFORM || type == PacketType.INFORM_AND_ACTIVATE);
     }
 
-    /** Posts all events of the current poll as one mailbox entry. The replica processes all of them before the port reads more. */
+    /**
+     * Posts the packets of the current poll, and the events that followed them, as one mailbox entry. The replica processes all of them
+     * before the port reads more.
+     */
     @Override
     public void onBurstEnd() {
         if (!batch.isEmpty()) {

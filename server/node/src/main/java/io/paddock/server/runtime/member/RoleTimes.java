@@ -12,7 +12,7 @@ import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.concurrent.TimeUnit;
 
-/** Records the metrics of elections and synchronization, and counts the packets exchanged with other servers (operations, section 11). */
+/** Records the metrics of elections and synchronization, and counts proposals and received commits (operations, section 11). */
 final class RoleTimes {
 
     private final Counters counters;

@@ -183,7 +183,10 @@ public final class Monitoring {
         });
     }
 
-    /** Closes the monitoring interfaces. Four-letter commands still work until {@link #stop}. */
+    /**
+     * Closes the AdminServer and the other interfaces that this class owns. The {@link HealthPorts} stay open. Four-letter commands still
+     * work until {@link #stop}.
+     */
     public void closePorts() throws InterruptedException {
         if (pauses != null) {
             pauses.stop();

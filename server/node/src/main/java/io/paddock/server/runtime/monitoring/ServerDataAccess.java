@@ -115,7 +115,8 @@ final class ServerDataAccess implements DataAccess {
     }
 
     /**
-     * Allows a caller that has all permissions on the root znode. Blocks until the replica thread has returned the root's ACL.
+     * Allows a caller that has all permissions on the root znode, if the access policy also allows that caller. Blocks until the replica
+     * thread has returned the root's ACL.
      *
      * <p>A server that does not have the ensemble's data yet has an empty tree, whose root has an open ACL. That server may still hold
      * sensitive data, such as the session journal. So it allows only a caller that passes every ACL check, such as a super user.
@@ -221,7 +222,8 @@ final class ServerDataAccess implements DataAccess {
 
     /**
      * Returns true if the sender has a certificate that the client port would trust. The AdminServer's handshake does not prove that,
-     * because it uses the quorum trust store, which may have different CAs.
+     * because it uses the quorum trust store, which may have different CAs. If TLS is not configured for clients, the handshake is
+     * sufficient.
      */
     private boolean hasClientCertificate(Sender sender, String address) {
         if (sender.certificates().isEmpty()) {

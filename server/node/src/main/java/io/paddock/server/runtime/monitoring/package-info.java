@@ -9,7 +9,7 @@
  *
  * <p>{@link SpaceLog} warns when the tree nears its size limit. {@link LargestSubtrees} finds the subtrees that use the most space.
  *
- * <p><b>Uses:</b> every subpackage of {@code runtime} except {@code rehearsal} (the JIT warm-up). Does not use the classes of
- * {@code runtime} itself.
+ * <p><b>Uses:</b> every subpackage of {@code runtime} except {@code rehearsal} (the warm-up for the CDS archive). Does not use the classes
+ * of {@code runtime} itself.
  */
 package io.paddock.server.runtime.monitoring;

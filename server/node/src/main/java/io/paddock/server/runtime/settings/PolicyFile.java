@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads and reloads the access policy from {@code accessPolicyFile}, and keeps the last valid policy. The policy grants identities access
- * to subtrees, in addition to the ACL checks. One thread calls {@link #refresh}, and any thread may read the state.
+ * Loads and reloads the access policy from {@code accessPolicyFile}, and keeps the last valid policy. The policy confines identities to
+ * subtrees. The ACL checks still apply. One thread calls {@link #refresh}, and any thread may read the state.
  */
 public final class PolicyFile {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyFile.class);

@@ -112,7 +112,10 @@ public final class ServerPolicy implements AutoCloseable {
         return List.of(new AuthId("ip", client.getAddress().getHostAddress().split("%", -1)[0]));
     }
 
-    /** Returns true if the policy allows connections from this address. The address is null if the client has already disconnected. */
+    /**
+     * Returns true if the policy allows connections from this address, or only audits them. The address is null if the client has already
+     * disconnected.
+     */
     public boolean admits(InetSocketAddress client) {
         if (file == null || client == null || policy().admits(identitiesOf(client))) {
             return true;

@@ -253,7 +253,7 @@ public final class ReplicaThread {
         }
     }
 
-    /** Stops running steps without waiting for outstanding proposals. Used after the log has failed. */
+    /** Stops running steps without waiting for outstanding proposals. Used after a fatal error, and when the server is halted. */
     public void abandon() throws InterruptedException {
         abandoned = true;
         stop();
