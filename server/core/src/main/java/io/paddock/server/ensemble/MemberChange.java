@@ -59,7 +59,10 @@ public final class MemberChange {
         return next.withVersion(version);
     }
 
-    /** Rejects addresses that the server could not bind, or could not parse again from its configuration file. Uses no DNS lookups. */
+    /**
+     * Rejects addresses that the server could not bind, or could not parse again from its configuration file. Finds only the errors that
+     * show without a DNS lookup.
+     */
     private static void requireUsableListeners(Peer peer) {
         List<Listener> listeners = new ArrayList<>();
         peer.addresses().forEach(endpoint -> listeners.add(new Listener(endpoint.host(), endpoint.electionPort())));

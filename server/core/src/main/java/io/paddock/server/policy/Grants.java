@@ -145,8 +145,9 @@ public final class Grants {
     }
 
     /**
-     * Returns true if this write is <em>tolerated</em>: it has no grant and is not executed, but may get a harmless result instead of
-     * NoAuth. Applications routinely try to create and delete the ancestors of their subtrees, and expect NodeExists or NotEmpty.
+     * For a write without a grant, returns true if the write is <em>tolerated</em>: it is not executed, but may get a harmless result
+     * instead of NoAuth. Applications routinely try to create and delete the ancestors of their subtrees, and expect NodeExists or
+     * NotEmpty.
      */
     public boolean tolerates(ClientRequest op) {
         if (op instanceof Create) {

@@ -60,7 +60,7 @@ public final class Observations {
         return trie;
     }
 
-    /** Counts the action in the client's trie. Returns true if this is the first such action recorded for the path. */
+    /** Counts the action in the client's trie. Returns true if the row did not have this action yet. Truncated paths share a row. */
     boolean record(PathNode trie, Action action, Path path, boolean sequential) {
         if (trie == null) {
             return false;

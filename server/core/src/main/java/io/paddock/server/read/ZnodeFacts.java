@@ -27,7 +27,8 @@ public record ZnodeFacts(Path path, Lifetime lifetime, int children, boolean ope
 
     /**
      * Describes the znode at this path. For the root, the result also describes its children. For a container, it also describes its
-     * persistent children. The tree must not change meanwhile.
+     * persistent children. The children are omitted if there are more than {@link #LISTED_CHILDREN_MAX}. The tree must not change
+     * meanwhile.
      */
     public static List<ZnodeFacts> around(Tree tree, Path path) {
         int node = tree.find(path);

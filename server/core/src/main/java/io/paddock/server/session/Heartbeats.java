@@ -13,7 +13,8 @@ import java.util.List;
 
 /**
  * Collects the sessions that the replica must keep alive, for a periodic report. A session is included if its client was active. It is also
- * included if this server is not reading from the client, and so cannot see its pings. Owned by the event loop.
+ * included if backpressure or a shutdown keeps this server from reading the client's pings. Backpressure does not count if the client
+ * causes it by not reading its responses. Owned by the event loop.
  */
 final class Heartbeats {
 

@@ -3,7 +3,8 @@ package io.paddock.server.space;
 import io.paddock.common.ErrorCode;
 
 /**
- * The space limits of one server. The last three components apply only while the server is the leader.
+ * The space limits of one server. The server enforces {@code ephemeralsPerSession} and {@code childrenPerZnode} only while it is the
+ * leader. It also uses {@code error} for the requests that it refuses locally, in any role.
  *
  * @param treeBytes see {@link Capacity#treeBytes}
  * @param uncommittedBytes a leader delays writes while this much is proposed and not committed

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Builds the results of ClickHouse Keeper's write operations. {@link KeeperWrites} translates one such operation into one or more ZooKeeper
- * transactions. This class reverses that translation on the server that the client is connected to, so that each operation has exactly one
- * outcome.
+ * operations of a single transaction. This class reverses that translation on the server that the client is connected to, so that each
+ * operation has exactly one outcome.
  */
 public final class KeeperOutcomes {
 

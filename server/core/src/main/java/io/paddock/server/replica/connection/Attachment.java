@@ -3,9 +3,9 @@ package io.paddock.server.replica.connection;
 /**
  * Binds one client connection of this server to its session.
  *
- * <p>When a client reconnects, the leader commits a {@link SessionMarker}. The marker's zxid is the fencing token of the new connection,
- * and the session's older connections can no longer write. An attachment stores this token. It also stores the last client activity that
- * the leader has confirmed, which determines how long the session is safe from expiry.
+ * <p>When a client reconnects, a leader that writes markers commits a {@link SessionMarker}. A ZooKeeper leader writes none. The marker's
+ * zxid is the fencing token of the new connection, and the session's older connections can no longer write. An attachment stores this
+ * token. It also stores the last client activity that the leader has confirmed, which determines how long the session is safe from expiry.
  *
  * <p>Owned by the replica thread.
  */
@@ -83,8 +83,8 @@ public final class Attachment {
     }
 
     /**
-     * Returns the last time at which this server may send anything on the connection. A client that receives nothing after that time
-     * disconnects before its session can expire.
+     * Returns the last time at which this server may send anything on the connection while it may be cut off from the quorum. A client that
+     * receives nothing after that time disconnects before its session can expire.
      */
     private long responseDeadlineMs() {
         return confirmedMs + timeoutMs / 3;

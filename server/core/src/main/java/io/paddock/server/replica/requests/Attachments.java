@@ -21,9 +21,9 @@ import java.util.Set;
  * Tracks which connection of this server may use each session, and for how long that session is safe from expiry. An entry remains until
  * its session is closed or expires, because the writes of a closed connection can still arrive.
  *
- * <p>When a client reconnects, the leader commits a {@link SessionMarker}. The marker's zxid is the new connection's token, and the marker
- * <em>fences</em> the older connections, so that they can no longer write. A session is safe from expiry for one timeout after its last
- * <em>confirmed</em> activity, which is activity that a leader with a quorum knows of.
+ * <p>When a client reconnects, a leader that writes markers commits a {@link SessionMarker}. The marker's zxid is the new connection's
+ * token, and the marker <em>fences</em> the older connections, so that they can no longer write. A session is safe from expiry for one
+ * timeout after its last <em>confirmed</em> activity, which is activity that a leader with a quorum knows of.
  *
  * <p>Owned by the replica thread.
  */

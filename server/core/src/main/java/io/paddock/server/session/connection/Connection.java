@@ -102,7 +102,10 @@ public final class Connection {
         return phase == Phase.DISCONNECTED;
     }
 
-    /** Returns true if the server is reading from this connection. The {@code cons} command shows this as the socket's read interest. */
+    /**
+     * Returns false if the connection is {@linkplain Credit#isPaused paused} or carries a four-letter command. The {@code cons} command
+     * shows this as the socket's read interest.
+     */
     public boolean isRead() {
         return !credit.isPaused() && phase != Phase.COMMAND;
     }

@@ -6,9 +6,8 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * Issues and checks session passwords (decision 0047). A session is <em>protected</em> if it was created by a server with a session secret,
- * from which its password is derived. Any other session always has the <em>computed</em> password, which ZooKeeper derives from the session
- * ID alone.
+ * Issues and checks session passwords (decision 0047). A session is <em>protected</em> if it was created by a server that issues passwords
+ * from a session secret. Any other session always has the <em>computed</em> password, which ZooKeeper derives from the session ID alone.
  *
  * <p>A server keeps one instance until it stops. So if the server issues passwords from a secret, every protected session that is connected
  * to it has received such a password. Secret rotation relies on this.

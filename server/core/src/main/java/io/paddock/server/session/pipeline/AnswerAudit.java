@@ -32,9 +32,9 @@ import java.util.List;
  *
  * <ul>
  *   <li>A response contains password hashes or paths that enforcement would hide.
- *   <li>A {@linkplain Grants#tolerates tolerated} write has a different result than it would have under enforcement. A tolerated write is
- *       an attempt to create or delete a znode above the client's own subtree. Enforcement does not execute it, but returns a harmless
- *       result such as NodeExists.
+ *   <li>A {@linkplain Grants#tolerates tolerated} write has a different result than it would have under enforcement. A tolerated write is a
+ *       create or delete without a grant, typically of an ancestor of the client's own subtree. Enforcement does not execute it, but may
+ *       return a harmless result such as NodeExists.
  * </ul>
  *
  * <p>Owned by the event loop.

@@ -49,7 +49,7 @@ record WriteReports(Tree tree, WriteResults results, AnswerAudit audit) {
     }
 
     /**
-     * Looks up the result of the write. The result is unknown in two cases:
+     * Looks up the result of the write. {@link WriteResults} may have dropped the result. The result is also unknown in two other cases:
      *
      * <ul>
      *   <li>The connection does not track writes. Then the reconnect may not have fenced the old connection with a session marker
