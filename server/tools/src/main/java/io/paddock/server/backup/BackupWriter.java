@@ -37,7 +37,7 @@ import java.util.TreeSet;
  */
 final class BackupWriter {
 
-    /** A backup's logs may always grow to this size before a new backup is started, however small its snapshot is. */
+    /** Logs up to this size do not make a backup too long, however small its snapshot is. */
     private static final long LOG_BYTES_MIN = 64L << 20;
 
     /** The maximum number of attempts if the server purges files while they are being read. */

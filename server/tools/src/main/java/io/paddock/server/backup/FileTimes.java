@@ -15,8 +15,8 @@ interface FileTimes {
     long inPlaceSinceMs(Path file) throws IOException;
 
     /**
-     * Uses the later of mtime and ctime. A move, {@code cp -p} and {@code rsync -a} keep the mtime, but update the ctime, as do chmod and
-     * chown.
+     * Uses the later of mtime and ctime, or of mtime and creation time on Windows. A move, {@code cp -p} and {@code rsync -a} keep the
+     * mtime, but update the ctime, as do chmod and chown.
      */
     static long ofFileSystem(Path file) throws IOException {
         boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  * observed. Used once, by one thread.
  *
  * <p>The new grants of one application never overlap the grants of another application. If only one application uses a subtree, it gets a
- * grant for the common path prefix of its requests. That prefix is widened to its parent as long as the parent has no other child. Every
- * other grant is commented out for the operator to review.
+ * grant for the common path prefix of its requests. That prefix is widened to its parent as long as the parent is in that subtree and has
+ * no other child. A prefix in {@code /zookeeper} is not widened. Every other grant is commented out for the operator to review.
  */
 final class Draft {
     /**

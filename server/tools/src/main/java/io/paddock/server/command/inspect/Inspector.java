@@ -58,8 +58,8 @@ final class Inspector {
     private SnapshotReader.Facts baseFacts;
 
     /**
-     * The newest snapshot that was skipped as unusable; may be null. Its name shows a zxid that the server had applied, so transactions are
-     * missing if the other files end earlier. See {@link SnapshotFile#provesItsZxid}.
+     * The newest unusable snapshot whose name proves that the server had applied its zxid; may be null. Transactions are missing if the
+     * other files end earlier. See {@link SnapshotFile#provesItsZxid}.
      */
     private SnapshotFile skipped;
 

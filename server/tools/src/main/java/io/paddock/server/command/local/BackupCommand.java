@@ -111,7 +111,7 @@ public final class BackupCommand implements Subcommand, Aliased {
 
     /**
      * Queries the server for its last committed zxid. Prints the reason and returns null if that zxid cannot be determined, because the log
-     * may then contain uncommitted transactions.
+     * may then contain uncommitted transactions. A standalone server need not respond: its whole log counts as committed.
      */
     static Committed askServer(LocalConfig config, Take take, Terminal terminal) throws IOException {
         ConfigQuery values = config.values();

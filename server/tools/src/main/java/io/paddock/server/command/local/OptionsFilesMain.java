@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the main class of a tool that queries the server, such as the status check of {@code zkServer.sh}. It first sets the system
- * properties from the server's {@code @argfiles} and {@code -XX:VMOptionsFile} files. The tool's JVM must not read those files itself,
- * because their other flags may allocate a server-sized heap or bind the server's ports.
+ * Runs the main class of a short-lived tool, such as the status check of {@code zkServer.sh}. It first sets the system properties from the
+ * server's {@code @argfiles} and {@code -XX:VMOptionsFile} files. The tool's JVM must not read those files itself, because their other
+ * flags may allocate a server-sized heap or bind the server's ports.
  */
 public final class OptionsFilesMain {
 

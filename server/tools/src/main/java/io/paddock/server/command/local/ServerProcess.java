@@ -162,8 +162,9 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
     }
 
     /**
-     * Returns true if the PID or lock file names this process. Needed on Windows, which does not expose a process's arguments. A process
-     * with a reused ID would have started after the file was written. The check allows 2 s, because FAT rounds file times to 2 s.
+     * Returns true if the PID or lock file names this process. Needed on Windows, which does not expose a process's arguments, and for a
+     * relative path in the arguments if there is no {@code /proc}. A process with a reused ID would have started after the file was
+     * written. The check allows 2 s, because FAT rounds file times to 2 s.
      */
     private boolean wasRecorded(ProcessHandle process) {
         long startMs = process.info().startInstant().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);

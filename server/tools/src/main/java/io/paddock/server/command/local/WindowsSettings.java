@@ -103,8 +103,9 @@ public record WindowsSettings(Map<String, String> environment) {
     }
 
     /**
-     * Throws if there is no zoo.cfg although this installation has run with a configuration before. The server would start with the
-     * built-in defaults and another data directory, so its clients would see an empty tree.
+     * Throws if there is no zoo.cfg and the built-in defaults would replace a configured server, whose clients would then see an empty
+     * tree. That is the case if a recorded configuration {@linkplain #conflictsWithDefaults conflicts with the defaults}, or if the default
+     * data directory has a {@code myid} file.
      */
     public void checkDefaults() throws IOException {
         if (!variable("PADDOCK_CONFIG").isEmpty()) {

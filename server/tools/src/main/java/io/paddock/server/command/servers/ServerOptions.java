@@ -80,7 +80,7 @@ public final class ServerOptions extends ClientOptions {
         }
     }
 
-    /** Returns a {@link MemberSearch} that starts from the named servers. It can be run repeatedly. */
+    /** Returns a {@link MemberSearch} that starts from the named servers, or else from the local server. It can be run repeatedly. */
     public MemberSearch search(Terminal terminal) throws IOException {
         List<Server> addresses = new ArrayList<>();
         List<URI> urls = new ArrayList<>();
@@ -102,7 +102,7 @@ public final class ServerOptions extends ClientOptions {
         return new MemberSearch(addresses, urls, local, settings(terminal));
     }
 
-    /** Returns a client for the admin commands of one of the servers that {@code --server} names. */
+    /** Returns a client for the admin commands of one of the servers that {@code --server} names, or else of the local server. */
     public AdminClient admin(Terminal terminal) throws IOException, InterruptedException {
         return search(terminal).findAdmin();
     }

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses ZooKeeper's list of connections, for servers that lack Paddock's {@code sessions} command. The list has no identities, byte
- * counts, watches or ephemerals. The request rate is computed as the average since the client connected, including pings. Connections
- * without a session, and malformed entries, are left out.
+ * Parses ZooKeeper's list of connections, which is the fallback if a server lacks Paddock's {@code sessions} command or if that command
+ * fails. The list has no identities, byte counts, watches or ephemerals. The request rate is computed as the average since the client
+ * connected, including pings. Connections without a session, and malformed entries, are left out.
  */
 final class ConsListing {
 

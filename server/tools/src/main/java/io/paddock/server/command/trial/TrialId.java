@@ -14,7 +14,10 @@ final class TrialId {
     /** Session IDs that begin with 255 mark containers and TTL znodes, and some ZooKeeper releases also reserve 254. */
     private static final int MAX = 253;
 
-    /** The minimum distance from every member's ID. It leaves IDs free for members that join during the trial. */
+    /**
+     * The minimum distance from every member's ID, unless the user passes {@code --id}. It leaves IDs free for members that join during the
+     * trial.
+     */
     private static final int DISTANCE_MIN = 16;
 
     private TrialId() {}

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Recommends {@code paddock.keepCreate2InMulti} where it is useful and known to be safe (decision 0039). With that setting, a Paddock
  * leader logs a {@code create2} inside a multi as {@code create2}, so that ZooKeeper followers return its stat. Older ZooKeeper versions
- * would skip such an operation.
+ * would skip the rest of such a multi.
  */
 public final class Create2Advice {
 

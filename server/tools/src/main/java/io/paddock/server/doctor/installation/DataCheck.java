@@ -174,7 +174,8 @@ final class DataCheck {
         DataSize size;
         try {
             size = load();
-        } catch (OutOfMemoryError e) { // Safe to continue: the partial tree is now garbage.
+        } catch (OutOfMemoryError e) {
+            // Safe to continue: the partial tree is now garbage, and this process does nothing else.
             size = estimate();
         }
         for (Path directory : List.of(directories.snapshots(), directories.logs())) {

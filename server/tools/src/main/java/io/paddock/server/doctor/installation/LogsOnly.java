@@ -12,7 +12,10 @@ import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import java.io.IOException;
 
-/** Recognizes valid data that has logs but no snapshot yet. ZooKeeper 3.4 writes its first snapshot only after at least 50,000 writes. */
+/**
+ * Recognizes valid data that has logs but no snapshot yet. With the default {@code snapCount}, ZooKeeper 3.4 can run for 50,000 writes or
+ * more without a snapshot.
+ */
 public final class LogsOnly {
 
     public static final String FINDING =

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The responses of one running server to the doctor's four-letter commands. A map is empty if the server does not allow the corresponding
+ * The responses of one serving server to the doctor's four-letter commands. A map is empty if the server does not allow the corresponding
  * four-letter command.
  *
  * @param members null if {@code conf} is not allowed, or the server is standalone
@@ -79,7 +79,10 @@ record RunningServer(
         return status().isPaddock();
     }
 
-    /** Returns true if {@code paddock drain} has made the server refuse sessions. Earlier Paddock releases report that only in {@code mntr}. */
+    /**
+     * Returns true if the server is drained, which means that it refuses sessions. Earlier Paddock releases report that only in
+     * {@code mntr}.
+     */
     boolean isDrained() {
         return member.isDrained() || metric("server_drained") == 1;
     }
