@@ -29,7 +29,7 @@ public final class ShortenedLogs {
     private final LongFunction<PeerRecord> peers;
 
     /**
-     * The epoch in which this server disclosed its log. Until it has a later epoch, it needs the votes of all voters to finish an election.
+     * This server's current epoch when it disclosed its log as a voter. Until it has a later epoch, it needs the votes of all voters to finish an election.
      */
     private long disclosedEpoch = NOT_DISCLOSED;
 

@@ -20,7 +20,7 @@ public final class ElectionBackoff {
     /** The base pause of a server that was elected but got no quorum. Longer than the other servers need to elect another leader. */
     private static final long ELECTED_PAUSE_MS_MIN = 320;
     /**
-     * The longest pause of a server that was elected but got no quorum. Even half of it outlasts the other servers' pauses, so they can
+     * The longest average pause of a server that was elected but got no quorum. Even half of it outlasts the other servers' pauses, so they can
      * elect a leader without this server.
      */
     private static final long ELECTED_PAUSE_MS_MAX = 2_000;

@@ -109,8 +109,9 @@ public final class FailoverPolicy {
             return null;
         }
         if (!options.keepConnections() || learner.leadership() == null) {
-            // This leader does not confirm session activity, so connections have no individual deadlines. Leaving is
-            // then the only way to close the client connections before their sessions can expire.
+            // Either keepConnections is off, or the leader confirms no activity.
+            // So no connection has its own deadline. Leaving is then the only way to close the client connections
+            // before their sessions can expire.
             return "";
         } else if (probe.knowsLaterEpoch(learner.epoch(), nowMs)) {
             return ", and the ensemble has a later epoch";

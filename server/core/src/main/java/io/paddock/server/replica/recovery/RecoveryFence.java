@@ -88,7 +88,7 @@ final class RecoveryFence {
      * @param notification the notification to pass to the election
      * @param recovery the recovery that the sender's data descends from
      * @param isOffer true if the sender offers the snapshot that this server needs
-     * @param other describes the sender if it has a different history and neither history replaces the other; otherwise null
+     * @param other describes the sender if it has a different history and both servers keep their histories for now; otherwise null
      * @param needsResponse true if the sender should be notified of this server's leader, and the election will not respond
      */
     record Received(

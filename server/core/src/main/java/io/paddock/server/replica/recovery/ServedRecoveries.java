@@ -31,7 +31,7 @@ final class ServedRecoveries {
     }
 
     /**
-     * True if a member has served clients under a conflicting recovery. Any other recovery conflicts, unless the given recovery was made to
+     * True if a member has had a leader under a conflicting recovery. Any other recovery conflicts, unless the given recovery was made to
      * replace it.
      */
     boolean conflictWith(RecoveryId recovery, long nowMs) {

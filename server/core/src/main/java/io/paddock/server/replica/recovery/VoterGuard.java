@@ -98,16 +98,16 @@ final class VoterGuard {
     /** Returns a recorded list that could continue without these servers, or null if they may establish a leader. */
     Ensemble listThatDecidesWithout(LongPredicate servers) {
         return otherLists().stream()
-                .filter(list -> !blocksEveryQuorum(list, servers))
+                .filter(list -> !mayReplaceList(list, servers))
                 .findFirst()
                 .orElse(null);
     }
 
     /**
-     * True if the servers include a member of every quorum of the list. With an even number of voters, each half of the voters meets this
+     * True if the servers may replace the list. They must include a member of every quorum of the list. With an even number of voters, each half of the voters meets this
      * condition. Only the half that contains the lowest ID is accepted, because the two halves could otherwise move to different lists.
      */
-    private static boolean blocksEveryQuorum(Ensemble list, LongPredicate servers) {
+    private static boolean mayReplaceList(Ensemble list, LongPredicate servers) {
         return list.isQuorum(servers)
                 || (!list.isQuorum(servers.negate())
                         && servers.test(list.voters().get(0)));

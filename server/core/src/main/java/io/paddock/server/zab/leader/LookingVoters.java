@@ -22,7 +22,7 @@ public final class LookingVoters {
     private static final long LATE_MS = 1_000;
 
     /**
-     * A voter counts as still looking only after it has sent two late votes at least this far apart. A single vote may be an old one that
+     * Late votes show that a voter is still looking only if two of them are at least this far apart. A single vote may be an old one that
      * was read after a pause of this process.
      */
     private static final long REPEAT_MS = 200;

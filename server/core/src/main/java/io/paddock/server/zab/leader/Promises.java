@@ -173,7 +173,7 @@ public final class Promises {
     }
 
     /**
-     * True if an established leader must step down because of this ACKEPOCH, which arrived on a connection that was opened after the epoch
+     * True if a leader, established or not, must step down because of this ACKEPOCH, which arrived on a connection that was opened after the epoch
      * was chosen. That is the case if the learner is empty and every quorum needs it. Such a learner may have forgotten its promise to a
      * later leader, and would give this leader a quorum again. If the ACKEPOCH has the epoch -1, the learner's current epoch is unknown,
      * and its zxid shows whether it is empty.

@@ -18,7 +18,7 @@ import java.util.function.LongUnaryOperator;
  *
  * <p>A transaction that is proposed after a change, but before the change is activated, needs a quorum of both the old and the new members.
  * This holds even if the acknowledgements arrive after the activation. So the new members commit a transaction on their own only if it was
- * proposed after the servers had persisted the new membership. As a result, a server that is a voter only in a proposed membership never
+ * proposed after the activation. So each server persists the new membership before that transaction. As a result, a server that is a voter only in a proposed membership never
  * needs to lead, even if it has the newest history ({@code Establishing}).
  *
  * <p>Owned by the replica thread.

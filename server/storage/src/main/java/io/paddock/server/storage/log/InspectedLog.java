@@ -14,7 +14,7 @@ import java.nio.file.Path;
  */
 public final class InspectedLog implements Closeable {
 
-    /** The longest record that servers write. A longer record is accepted only if it is complete. */
+    /** The longest record that servers write by default. A longer record is accepted only if it is complete. */
     private static final long RECORD_BYTES_MAX = 2_097_150;
 
     /** The defect of a record that is not truncated. */

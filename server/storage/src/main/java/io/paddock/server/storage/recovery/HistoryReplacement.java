@@ -37,7 +37,7 @@ import java.util.function.Predicate;
 public final class HistoryReplacement {
 
     /**
-     * Restored epochs are multiples of this number, which far exceeds the epoch difference between the servers of one ensemble. A restore
+     * By default, restored epochs are multiples of this number, which far exceeds the epoch difference between the servers of one ensemble. A restore
      * skips at least half this many epochs.
      */
     private static final long EPOCHS = 256;

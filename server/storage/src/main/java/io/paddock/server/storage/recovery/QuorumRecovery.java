@@ -28,7 +28,7 @@ import java.util.List;
  * <p>The snapshot is written before the member list, so that a crash never leaves the new member list together with the old data and its
  * sessions. A repeated recovery uses a new epoch, because other servers may have fetched the first snapshot.
  *
- * <p>A recovery is <em>unused</em> until the recovered ensemble has served clients. It <em>ends</em> when the original voters have
+ * <p>A recovery is <em>unused</em> until the recovered ensemble has had a leader. It <em>ends</em> when the original voters have
  * rejoined, or with {@link RecoveryEnd}.
  *
  * <p>Used once, by one thread that holds the {@link DirectoryLock}.

@@ -21,8 +21,8 @@ public final class RecoveryEnd {
     private final RecordedVoters recorded;
 
     /**
-     * Loads the data in the same way as a starting server. Throws unless the data comes from a recovery and has been served to clients
-     * since. Pass a disk that discards changes.
+     * Loads the data in the same way as a starting server. Throws unless the data comes from a recovery and this server has had a
+     * leader since. Pass a disk that discards changes.
      */
     public RecoveryEnd(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
         Quarantine quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
