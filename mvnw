@@ -104,4 +104,5 @@ find_jdk
 maven=$(path_maven) || maven=$(own_maven)
 # A first build would print thousands of lines about downloads. Scripts pass -B, and .mvn/first-build.sh needs these lines.
 [[ " $* " == *" -B "* ]] || set -- --no-transfer-progress "$@"
+cd -P . # Maven must see the same root as in its class paths, also behind a symbolic link.
 exec "$maven" "$@"

@@ -7,8 +7,15 @@
 -->
 <project default="delete">
   <target name="delete">
+    <!-- The patterns quote these paths. On Windows, a backslash before an E would end the quotation. -->
+    <pathconvert property="stale.quotedRoot" dirsep="/">
+      <path location="${stale.root}"/>
+    </pathconvert>
+    <pathconvert property="stale.quotedTarget" dirsep="/">
+      <path location="${project.build.directory}"/>
+    </pathconvert>
     <pathconvert property="stale.libraries" refid="maven.test.classpath">
-      <regexpmapper from="^(?!\Q${stale.root}${file.separator}\E).*" to="\0"/>
+      <regexpmapper from="^(?!\Q${stale.quotedRoot}/\E).*" to="\0" handledirsep="true"/>
     </pathconvert>
     <!-- A weaker lint level is a prefix of a stronger one. So a build without the linter keeps linted classes, but not the reverse. -->
     <property name="stale.settings" value="${stale.libraries} ${java.runtime.version} ${java.home} lint: ${lint.level}"/>
@@ -33,7 +40,7 @@
     <sequential>
       <pathconvert property="stale.inputs.@{classes}" refid="@{classpath}" pathsep="," dirsep="/">
         <chainedmapper>
-          <regexpmapper from="^(?!\Q${project.build.directory}${file.separator}@{classes}\E$$)\Q${stale.root}\E.(.*)" to="\1"/>
+          <regexpmapper from="^(?!\Q${stale.quotedTarget}/@{classes}\E$$)\Q${stale.quotedRoot}/\E(.*)" to="\1" handledirsep="true"/>
           <firstmatchmapper>
             <regexpmapper from="(.*)[/\\].*-tests\.jar$$" to="\1/test-classes/**/*.class"/>
             <regexpmapper from="(.*)[/\\].*\.jar$$" to="\1/classes/**/*.class"/>

@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.paddock.tests.log</module.name>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
