@@ -154,7 +154,11 @@ class ConsoleTest {
             assertThat(busiest.get("share").asDouble()).isGreaterThan(0.3);
             assertThat(page.ask("activity", "by", "colour").get("error").asText())
                     .contains("requests, bytes or time");
-            assertThat(page.ask("server").get("requests").asLong()).isGreaterThan(2000);
+            // The console caches the totals briefly, so it may still have those from before these requests.
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(page.ask("server").get("requests").asLong())
+                            .isGreaterThan(2000));
         }
     }
 
