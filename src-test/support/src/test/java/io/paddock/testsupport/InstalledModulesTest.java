@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
 import javax.xml.xpath.XPathNodes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
@@ -14,12 +15,16 @@ import org.w3c.dom.Node;
 /** Test modules must skip installation, because {@code mvnw install} fails at the first module that produces no jar. */
 class InstalledModulesTest {
 
+    /** The tests of every module need this one, so {@code -pl} without {@code -am} needs it in the local repository. */
+    private static final String LOG_MODULE = "src-test/support/log";
+
     @ParameterizedTest
     @ValueSource(strings = {"maven.install.skip", "maven.deploy.skip"})
     void modulesOfTestsAreNeitherInstalledNorDeployed(String property) throws Exception {
         XPathNodes modules = find(
                 Installation.repository(),
-                "/project/modules/module[starts-with(., 'src-test/') or contains(., '/tests')]");
+                "/project/modules/module[starts-with(., 'src-test/') or contains(., '/tests')][. != '%s']"
+                        .formatted(LOG_MODULE));
         assertThat(modules).isNotEmpty();
         for (Node module : modules) {
             Path folder = Installation.repository().resolve(module.getTextContent());
@@ -30,6 +35,14 @@ class InstalledModulesTest {
                     .as("%s in %s/pom.xml", property, folder)
                     .hasSize(1);
         }
+    }
+
+    @Test
+    void theLogModuleIsInstalledButNotDeployed() throws Exception {
+        Path folder = Installation.repository().resolve(LOG_MODULE);
+        assertThat(find(folder, "/project/properties/maven.install.skip")).isEmpty();
+        assertThat(find(folder, "/project/properties/maven.deploy.skip[. = 'true']"))
+                .hasSize(1);
     }
 
     private static XPathNodes find(Path module, String path) throws Exception {
