@@ -377,7 +377,7 @@ public enum Metric {
      * during that time too. Paddock only.
      */
     APPLY_DEFERRED_TIME_MS(Kind.SUMMARY),
-    /** Always 0. It remains for dashboards that query it. Paddock only. */
+    /** Times that an idle server prepared or applied a write without waking the replica thread. Always 0 in an ensemble. Paddock only. */
     INLINE_STEPS(Kind.COUNTER),
 
     // ### Throttling metrics

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.paddock.server.journal.ServerEvent.Paused;
 import io.paddock.server.metrics.Counters;
+import io.paddock.server.metrics.Metric;
 import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaDriver;
@@ -24,12 +25,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /**
  * The thread that owns the {@link Replica}, which holds this server's tree and runs the replication protocol. The thread waits for inputs
  * or the next timer tick, reads the clocks, and runs a step of the {@link ReplicaDriver}. A step processes the queued inputs, passes new
  * proposals to the log, and applies commits. In an ensemble, the thread also runs the I/O of the connections to the other servers, between
- * steps.
+ * steps. On a standalone server, other threads may run {@link InlineSteps} while this thread sleeps.
  *
  * <p>Any thread may call a method unless its comment says otherwise.
  */
@@ -48,6 +50,10 @@ public final class ReplicaThread {
     private final Counters counters;
     private final StepMeter meter;
     private final ReplicaDriver driver;
+    private final InlineSteps inline;
+
+    /** False in an ensemble, where a step writes to sockets that only this thread may use. */
+    private final boolean lendsReplica;
 
     // Set before the start.
     private Consumer<List<Proposal>> log;
@@ -94,9 +100,11 @@ public final class ReplicaThread {
         this.thread = loop == null ? new Thread(this::run, NAME) : loop.newDriver(NAME, this::run);
         this.mailbox = new Mailbox<>(waiting);
         this.meter = new StepMeter(counters, this::replica);
-        this.driver = new ReplicaDriver(tickMs, tickIntervalMs, treeLock, new Host(), meter);
-        // An empty event causes another step.
-        treeLock.wakeWriterBy(() -> post(() -> {}));
+        Host host = new Host();
+        this.driver = new ReplicaDriver(tickMs, tickIntervalMs, treeLock, host, meter);
+        this.inline = new InlineSteps(driver, treeLock, host);
+        this.lendsReplica = loop == null;
+        treeLock.wakeWriterBy(host::wake);
     }
 
     /** Adds an action that runs after each step. Call before the start. */
@@ -146,7 +154,7 @@ public final class ReplicaThread {
 
     /** Before the start, the thread that assembles the server is the owner. */
     private boolean isOwner() {
-        return !started || thread.equals(Thread.currentThread());
+        return !started || thread.equals(Thread.currentThread()) || inline.isBorrowedByCaller();
     }
 
     private static String notOwner() {
@@ -158,7 +166,7 @@ public final class ReplicaThread {
      * uninterrupted time in which this server serves clients (see {@code ServingPeriods}).
      */
     public Submission.Port portOf(long period) {
-        return batch -> mailbox.post(new ReplicaInput.Requests(batch, period, System.nanoTime()));
+        return batch -> runOrPost(new ReplicaInput.Requests(batch, period, System.nanoTime()));
     }
 
     /** Sets the predicate that selects the serving periods whose requests the replica accepts. Call before the start. */
@@ -204,7 +212,13 @@ public final class ReplicaThread {
 
     /** Reports that the log is on disk up to this zxid. */
     public void onLogSynced(long zxid) {
-        mailbox.post(new ReplicaInput.LogSynced(zxid));
+        runOrPost(new ReplicaInput.LogSynced(zxid));
+    }
+
+    private void runOrPost(ReplicaInput input) {
+        if (abandoned || !inline.tryRun(input)) {
+            mailbox.post(input);
+        }
     }
 
     /**
@@ -289,23 +303,34 @@ public final class ReplicaThread {
         }
         mailbox.own();
         while (!abandoned) {
-            long nowNanos = System.nanoTime();
-            meter.onStepStart(nowNanos);
-            long tickMs = driver.nextTickMs();
-            driver.step(mailbox::poll, NANOSECONDS.toMillis(nowNanos), clock.nowMs(nowNanos), clock.wallMs());
-            if (driver.nextTickMs() != tickMs) {
-                space = replica().space();
-                afterTick.forEach(Runnable::run);
-            }
-            if (acceptsKeeperWrites != replica().clients().acceptsKeeperWrites()) {
-                acceptsKeeperWrites = replica().clients().acceptsKeeperWrites();
-            }
-            afterStep.forEach(Runnable::run);
+            runStep(mailbox::poll, System.nanoTime());
             if (abandoned || driver.isStopped()) {
                 return;
             }
-            mailbox.await(MILLISECONDS.toNanos(driver.nextTickMs()) - System.nanoTime());
+            long sleepNanos = MILLISECONDS.toNanos(driver.nextTickMs()) - System.nanoTime();
+            boolean lends = lendsReplica && mailbox.isEmpty();
+            if (lends) {
+                inline.lend();
+            }
+            mailbox.await(sleepNanos);
+            if (lends) {
+                inline.reclaim();
+            }
         }
+    }
+
+    private void runStep(Supplier<ReplicaInput> inputs, long nowNanos) {
+        meter.onStepStart(nowNanos);
+        long tickMs = driver.nextTickMs();
+        driver.step(inputs, NANOSECONDS.toMillis(nowNanos), clock.nowMs(nowNanos), clock.wallMs());
+        if (driver.nextTickMs() != tickMs) {
+            space = replica().space();
+            afterTick.forEach(Runnable::run);
+        }
+        if (acceptsKeeperWrites != replica().clients().acceptsKeeperWrites()) {
+            acceptsKeeperWrites = replica().clients().acceptsKeeperWrites();
+        }
+        afterStep.forEach(Runnable::run);
     }
 
     private void runConnectionsUntilClosed() {
@@ -322,7 +347,28 @@ public final class ReplicaThread {
         }
     }
 
-    private final class Host implements ReplicaDriver.Host {
+    private final class Host implements ReplicaDriver.Host, InlineSteps.Host {
+        @Override
+        public void step(Supplier<ReplicaInput> inputs, long nowNanos) {
+            counters.add(Metric.INLINE_STEPS, 1);
+            runStep(inputs, nowNanos);
+        }
+
+        @Override
+        public long nanos() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public boolean hasQueuedInputs() {
+            return !mailbox.isEmpty();
+        }
+
+        @Override
+        public void wake() {
+            post(() -> {}); // An empty event causes another step.
+        }
+
         @Override
         public void log(List<Proposal> proposals) {
             log.accept(proposals);

@@ -32,12 +32,13 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /**
  * A standalone server with the production replica, tree lock, stream and shards, but without threads of its own. The caller runs the steps of
  * the replica and the bursts of each event loop, on threads that a model checker schedules. The clock does not advance.
  */
-final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, StepListener {
+final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, InlineSteps.Host, StepListener {
 
     static final Path A = Path.of("/a");
     static final Path B = Path.of("/b");
@@ -62,15 +63,21 @@ final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, St
         }
     }
 
-    private final TreeReadWriteLock gate = new TreeReadWriteLock();
+    final TreeReadWriteLock gate = new TreeReadWriteLock();
     private final Queue<ReplicaInput> inputs = new ConcurrentLinkedQueue<>();
     private final Queue<Long> unsynced = new ArrayDeque<>();
     private final ReplicaDriver driver = new ReplicaDriver(TICK_MS, TICK_MS, gate, this, this);
+    /** Runs nothing until a test lends it the replica. */
+    final InlineSteps inline = new InlineSteps(driver, gate, this);
+
     private final List<Loop> loops = new ArrayList<>();
     private final ServingPeriods periods;
     private final int loopCount;
     private final Semaphore wakeUps = new Semaphore(0);
     private boolean deferring;
+
+    /** What an inline step throws, or null. */
+    RuntimeException stepFailure;
 
     /** The znodes {@link #A} and {@link #B} have the value 0, and each loop's client has a session. */
     SteppedServer(int loopCount) {
@@ -100,6 +107,37 @@ final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, St
 
     void step() {
         driver.step(inputs::poll, 1, 1, 1);
+    }
+
+    @Override
+    public void step(Supplier<ReplicaInput> from, long nowNanos) {
+        if (stepFailure != null) {
+            throw stepFailure;
+        }
+        driver.step(from, 1, 1, 1);
+    }
+
+    @Override
+    public long nanos() {
+        return 1_000_000;
+    }
+
+    @Override
+    public boolean hasQueuedInputs() {
+        return !inputs.isEmpty();
+    }
+
+    /** As the log thread does. Returns true if the calling thread has run the step. */
+    boolean reportOneAsDurable() {
+        return runOrQueue(new ReplicaInput.LogSynced(unsynced.remove()));
+    }
+
+    private boolean runOrQueue(ReplicaInput input) {
+        boolean ran = inline.tryRun(input);
+        if (!ran) {
+            inputs.add(input);
+        }
+        return ran;
     }
 
     /** The log reports one more transaction as durable, and the replica tries to apply it. */
@@ -169,7 +207,7 @@ final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, St
     @Override
     public void serve(ServingPeriod period) {
         for (int i = 0; i < loopCount; i++) {
-            Term term = period.forNextLoop(batch -> inputs.add(new ReplicaInput.Requests(batch, period.number(), 0)));
+            Term term = period.forNextLoop(batch -> runOrQueue(new ReplicaInput.Requests(batch, period.number(), 0)));
             loops.add(new Loop(new ShardSettings()
                     .mode(ServingMode.ENSEMBLE)
                     .shard(
@@ -179,6 +217,11 @@ final class SteppedServer implements ReplicaDriver.Host, ServingPeriods.Host, St
                             new StoppedClock(),
                             new SilentMeter())));
         }
+    }
+
+    @Override
+    public void wake() {
+        inputs.add(new ReplicaInput.Event(() -> {}));
     }
 
     @Override

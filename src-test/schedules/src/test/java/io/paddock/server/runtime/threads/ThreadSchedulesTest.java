@@ -45,6 +45,12 @@ class ThreadSchedulesTest {
         ScheduleExplorer.explore(SERVER_SCHEDULES, WatchAgainstWrite::new, "written | 0 event", "written | 1");
     }
 
+    @Test
+    @Tag("long")
+    void aWriteIsAppliedOnceWhicheverThreadRunsItsStep() throws Exception {
+        ScheduleExplorer.explore(SERVER_SCHEDULES, InlineApply::new, "written | 0 event", "written | 1");
+    }
+
     private static final class ReadersAndWriter extends Race {
         private final TreeReadWriteLock gate = new TreeReadWriteLock();
         private final Semaphore wakeUps = new Semaphore(0);
@@ -101,6 +107,23 @@ class ThreadSchedulesTest {
             reader.client.request(new GetData(A, true));
             replicaCommits(1);
             thread(reader::burst);
+        }
+    }
+
+    /** The log thread reports a write while the replica thread wakes and a loop reads. */
+    private static final class InlineApply extends TwoLoops {
+        InlineApply() {
+            server.inline.lend();
+            writer.client.request(set(A, 1));
+            writer.burst();
+            reader.client.request(new GetData(A, true));
+            thread(server::reportOneAsDurable);
+            thread(reader::burst);
+            thread(() -> {
+                server.inline.reclaim();
+                server.step();
+                server.finishApply();
+            });
         }
     }
 }
