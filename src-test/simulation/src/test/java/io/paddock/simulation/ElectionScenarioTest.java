@@ -61,6 +61,31 @@ class ElectionScenarioTest {
         assertThat(stage.nowMs() - electedMs).isLessThan(3_000);
     }
 
+    /** H18: a restarted server counts from round 1 again, so old reports from the ensemble's first election look current to it. */
+    @Test
+    void aLeaderThatRestartsAfterATransferFollowsItsSuccessor() {
+        Stage stage = new Stage(3, 0, NEVER_TOO_LONG);
+        stage.boot(1, 2, 3);
+        SimPeer former = stage.leaderOf(1, 2, 3);
+        assertThat(former.sid()).isEqualTo(3);
+        SimNetwork network = stage.simulation().world().network();
+        // Both followers respond to a late vote, so their last message says that they follow server 3.
+        Notification lateVote = Notification.of(PeerState.LOOKING, new Vote(3, 0, 0), 1, "");
+        network.notify(3, 1, lateVote);
+        network.notify(3, 2, lateVote);
+        stage.pass(100);
+        former.deliver(() -> former.replica().participation().transferLeadership(1));
+        stage.await("server 1 takes over", stage.peer(1)::listens);
+        stage.leaderOf(1, 2, 3);
+
+        former.kill("test");
+        network.faults(0, 1, 4); // Each new election connection repeats its last message.
+        stage.boot(3);
+
+        stage.pass(1_000);
+        assertThat(stage.peer(3).replicaRole()).hasToString("FOLLOWING 1 in epoch 2");
+    }
+
     /** An observer follows, and is never needed. */
     @Test
     void anObserverSeesWhatIsCommittedAndDecidesNothing() {

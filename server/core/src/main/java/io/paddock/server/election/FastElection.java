@@ -236,8 +236,13 @@ public final class FastElection {
         beginRound(nowMs, effects);
     }
 
-    /** A change of the members has said who leads: nobody is asked. */
-    public void appoint(long leader, Candidacy newCandidacy) {
+    /**
+     * Accepts a leader that was named without an election, such as by a leadership transfer or a reconfig.
+     *
+     * <p>A voter reports the new leader to the other voters, because a new connection repeats the last message. An election replaces that
+     * message with a vote. Without this report, the former leader could restart and read that a quorum still follows it (hazard H18).
+     */
+    public void appoint(long leader, Candidacy newCandidacy, ElectionEffects effects) {
         candidacy = newCandidacy;
         emptyVoter.onCandidacy(candidacy);
         for (PeerRecord peer : peers.values()) {
@@ -246,6 +251,9 @@ public final class FastElection {
         }
         newEnsemble = null;
         decide(new Vote(leader, candidacy.zxid(), candidacy.currentEpoch()), round);
+        if (deciders.isVoter(sid)) {
+            otherVoters(voter -> true).forEach(voter -> effects.notify(voter, report()));
+        }
     }
 
     private void beginRound(long nowMs, ElectionEffects effects) {

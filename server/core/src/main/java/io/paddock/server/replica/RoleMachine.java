@@ -162,7 +162,7 @@ final class RoleMachine {
         if (appointed == Looking.NOBODY) {
             election.start(candidacy, nowMs(), electionPort);
         } else {
-            election.appoint(appointed, candidacy);
+            election.appoint(appointed, candidacy, electionPort);
         }
     }
 

@@ -104,7 +104,7 @@ final class FaultyPeers implements PeerWorld {
     void playRole() {
         boolean leads = self.voter() && !history.blank() && random.nextInt(4) == 0;
         Candidacy.Kind kind = self.voter() ? Candidacy.Kind.VOTER : Candidacy.Kind.OBSERVER;
-        election.appoint(leads ? 1 : 3, new Candidacy(kind, history.end(), currentEpoch));
+        election.appoint(leads ? 1 : 3, new Candidacy(kind, history.end(), currentEpoch), (voter, report) -> {});
         replica.onTick();
         if (leads) {
             playLearner();
