@@ -48,7 +48,7 @@ final class ManualTime implements ServerClock {
             CompletableFuture<Boolean> done = new CompletableFuture<>();
             thread.post(() -> {
                 Replica replica = thread.replica();
-                while (nowMs < endMs && isIdle(replica)) {
+                while (nowMs < endMs && isIdle(replica) && !isRealTickDue(thread)) {
                     moveTo(Math.min(endMs, (Math.floorDiv(nowMs, tickMs) + 1) * tickMs), replica, liveSessions);
                 }
                 done.complete(true);
@@ -60,11 +60,20 @@ final class ManualTime implements ServerClock {
 
     private void moveTo(long newNowMs, Replica replica, Collection<Long> liveSessions) {
         nowMs = newNowMs;
-        replica.at(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), nowMs, wallMs());
+        replica.at(realMs(), nowMs, wallMs());
         for (long session : liveSessions) {
             replica.clients().onTouched(session, nowMs);
         }
         replica.onTick();
+    }
+
+    /** A leader sends its heartbeats only at the end of a step. Its followers would replace it if one step advanced the clock for too long. */
+    private static boolean isRealTickDue(ReplicaThread thread) {
+        return realMs() >= thread.driver().nextTickMs();
+    }
+
+    private static long realMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private static boolean isIdle(Replica replica) {

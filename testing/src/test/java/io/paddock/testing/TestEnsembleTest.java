@@ -98,4 +98,19 @@ class TestEnsembleTest {
             stays.await(SessionState.EXPIRED);
         }
     }
+
+    /** These millions of ticks take longer than the followers wait for a silent leader. */
+    @Test
+    void twoWeeksPassWithoutAnElectionAndConnectedClientsKeepTheirSessions() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.of(3)) {
+            TestServer leader = ensemble.leader();
+            Clients.One client = clients.connect(ensemble.follower().connectString());
+
+            ensemble.passTime(Duration.ofDays(14));
+
+            client.now().sync("/");
+            assertThat(ensemble.leader()).isSameAs(leader);
+            assertThat(leader.sessions()).containsExactly(client.session());
+        }
+    }
 }
