@@ -56,7 +56,8 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     "SYNs dropped; leader pauses for 1.6 s",
                     FaultedEnsemble::dropNewConnections,
                     pauseLeader(1600),
-                    ISOLATES),
+                    ISOLATES,
+                    PAUSES_LEADER),
             row(
                     "one-down-leader-5s",
                     "One server down; leader pauses for 5 s",
@@ -113,6 +114,7 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     12,
                     pauseLeader(1600),
                     ISOLATES,
+                    PAUSES_LEADER,
                     LONG),
             recurring(
                     "recurring-drops",

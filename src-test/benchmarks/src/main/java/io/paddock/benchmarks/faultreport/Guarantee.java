@@ -26,7 +26,7 @@ enum Guarantee {
     double price(Cell cell) {
         return switch (this) {
             case G5 -> priceOfMarkers(cell);
-            case G6 -> cell.row().has(Trait.ISOLATES) ? priceOfMuting(cell) : priceOfPause(cell);
+            case G6 -> Math.max(cell.row().has(Trait.ISOLATES) ? priceOfMuting(cell) : 0, priceOfPause(cell));
             case L6 -> cell.measure() == Measure.LOCK ? priceOfOutages(cell) : 0;
         };
     }
@@ -37,7 +37,10 @@ enum Guarantee {
         return isRequest && reconnected ? 2 * cell.row().fsyncMs() / 1000.0 : 0;
     }
 
-    /** An idle client's ping waits for the pause, and then for its confirmation. One server starts with 4 idle clients that have short sessions. */
+    /**
+     * An idle client's last confirmed ping can be almost half a short session old when the pause begins, so even a short pause can reach the
+     * connection's deadline. One server starts with 4 idle clients that have short sessions.
+     */
     private static double priceOfPause(Cell cell) {
         return cell.row().has(Trait.PAUSES_LEADER) && cell.measure() == Measure.IDLE_DISCONNECTED ? 4 : 0;
     }

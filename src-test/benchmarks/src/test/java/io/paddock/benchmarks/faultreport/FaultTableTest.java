@@ -95,6 +95,16 @@ class FaultTableTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"4, G6", "5, unexplained"})
+    void aShortPauseExplainsAsManyIfNoSuccessorIsPossible(String disconnected, String reason) throws IOException {
+        Scenario pause = new Scenario("pause", "Pause", 0, 0, Set.of(Trait.PAUSES_LEADER, Trait.ISOLATES));
+        plant(pause, Measure.WRITER_WAIT, "1.6", "1.6");
+        plant(pause, Measure.IDLE_DISCONNECTED, "0", disconnected);
+
+        assertOneLoss(pause, reason);
+    }
+
+    @ParameterizedTest
     @CsvSource({"7, G6", "7.1, unexplained"})
     void aRefusedReconnectExplainsOneMoreSecond(String wait, String reason) throws IOException {
         plant(CUT_OFF, Measure.BUSY_DISCONNECTED, "3", "3");
