@@ -49,6 +49,30 @@ class GrayScenarioTest {
         repeat(3, new Conditions(Stall.LEADER_PAUSES, 1_600, 1_600, 0, false, 1_000, 0));
     }
 
+    @Test
+    void oneSlowFsyncIsEnoughToKeepALeaderThatPauses() {
+        start(3, 0);
+        ClientSession writer = clients.connect(1);
+        stage.simulation().peers().values().forEach(peer -> peer.storage().fsyncTakes(1_000));
+        writer.send(set(A));
+        stage.pass(1_100);
+        stage.peer(3).pause(1_600);
+        stage.pass(10_000);
+        assertThat(leaders()).isEqualTo(1);
+    }
+
+    @Test
+    void aFollowerThatPausedDuringAnFsyncStillReplacesAHungLeaderQuickly() {
+        start(3, 0);
+        ClientSession writer = clients.connect(2);
+        clients.hangDisks(100, 1);
+        writer.send(set(A));
+        stage.pass(50);
+        stage.peer(1).pause(2_000);
+        stage.pass(3_000);
+        requireFastFailover();
+    }
+
     /** New connections among the followers work before their old connections to the leader do. */
     @Test
     void outagesOfTheWholeNetworkCauseNoElection() {

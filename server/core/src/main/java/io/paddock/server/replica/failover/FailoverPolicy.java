@@ -70,14 +70,12 @@ public final class FailoverPolicy {
         this.options = self.options();
         this.election = election;
         this.probe = new VoterProbe(self, election, port);
-        this.fsync = new FsyncTime(nowMs);
+        this.fsync = new FsyncTime(nowMs, options.heartbeatGapMs());
     }
 
     /** Returns the next role if this server should leave its leader now; otherwise null. */
     public Looking onTick(EnsembleRole role, long nowMs) {
-        if (self.history().atRest()) {
-            fsync.onIdle(nowMs);
-        }
+        fsync.onTick(nowMs, self.history().atRest());
         if (role instanceof InSync learner) {
             String reason = reasonToLeave(learner, nowMs);
             return reason == null

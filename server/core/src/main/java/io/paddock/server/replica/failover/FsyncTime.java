@@ -1,26 +1,41 @@
 package io.paddock.server.replica.failover;
 
 /**
- * Estimates how long an fsync of this server's log takes. The estimate is the shorter of the last two fsyncs, because a single slow one may
- * be due to a process pause. Owned by the replica thread.
+ * Estimates how long an fsync of this server's log takes. The estimate is the time of the last fsync. An fsync during which this process
+ * paused does not count, because it says nothing about the disk. Owned by the replica thread.
  */
 final class FsyncTime {
+    private final long tickGapMsMax;
+    private long lastTickMs;
     private long busySinceMs;
+    private boolean pausedWhileBusy;
     private long lastMs;
-    private long beforeLastMs;
 
-    FsyncTime(long nowMs) {
+    /** @param tickGapMsMax a longer time without a tick is a pause of this process */
+    FsyncTime(long nowMs, long tickGapMsMax) {
+        this.tickGapMsMax = tickGapMsMax;
+        this.lastTickMs = nowMs;
         this.busySinceMs = nowMs;
     }
 
-    void onIdle(long nowMs) {
-        busySinceMs = nowMs;
+    void onTick(long nowMs, boolean isIdle) {
+        pausedWhileBusy = !isIdle && hasPaused(nowMs);
+        lastTickMs = nowMs;
+        if (isIdle) {
+            busySinceMs = nowMs;
+        }
     }
 
     void onLogSynced(long nowMs) {
-        beforeLastMs = lastMs;
-        lastMs = nowMs - busySinceMs;
+        if (!hasPaused(nowMs)) {
+            lastMs = busyMs(nowMs);
+        }
+        pausedWhileBusy = false;
         busySinceMs = nowMs;
+    }
+
+    private boolean hasPaused(long nowMs) {
+        return pausedWhileBusy || nowMs - lastTickMs > tickGapMsMax;
     }
 
     /** Returns the time in ms for which the log has had pending writes without completing an fsync. */
@@ -29,6 +44,6 @@ final class FsyncTime {
     }
 
     long ms() {
-        return Math.min(lastMs, beforeLastMs);
+        return lastMs;
     }
 }
