@@ -260,6 +260,34 @@ class SlowReconnectScenarioTest {
         clients.requireConnected(client);
     }
 
+    /** With a session of 6 s, a client waits 2 s for a connect response and 4 s for a read. Two fsyncs fit only into the sum. */
+    @Test
+    void oneAttemptIsEnoughIfTheMarkerOutlastsOnlyTheReadTimeout() {
+        for (int phaseMs = 100; phaseMs < 2_600; phaseMs += 300) {
+            for (long sid = 1; sid <= 3; sid++) {
+                ClientSession client = clientDuringAnFsync(6_000, 2_600, phaseMs);
+                awaitConnectResponse(client, sid, 2_000);
+                client.send(new GetData(A, false));
+                stage.pass(3_900);
+                assertThat(client.unanswered())
+                        .as("open reads at server %d, %d ms into an fsync", sid, phaseMs)
+                        .isZero();
+                clients.requireConnected(client);
+            }
+        }
+    }
+
+    @Test
+    void aLongSessionGetsItsConnectResponseAtOnceOnSlowDisks() {
+        awaitConnectResponse(clientDuringAnFsync(10_000, 2_600, 100), 2, CONFIRMATION_MS);
+    }
+
+    /** A longer delay would make the attempt time out, and also the attempts of other clients that wait behind it. */
+    @Test
+    void theConnectResponseMeetsTheConnectTimeoutOnAnyDisk() {
+        awaitConnectResponse(clientDuringAnFsync(6_000, 4_000, 100), 2, 2_000);
+    }
+
     @Test
     void aSlowMarkerIsForgottenAfterASessionTimeout() {
         start(3, 0, Variant.USUAL);
@@ -269,7 +297,7 @@ class SlowReconnectScenarioTest {
         clients.pinging(client);
         stage.pass(2_200 + 3_000);
         clients.hangDisks(STALL_MS, 1, 2, 3);
-        moveEarly(client, 1);
+        awaitConnectResponse(client, 1, 1_000);
     }
 
     @Test
@@ -297,6 +325,29 @@ class SlowReconnectScenarioTest {
         ClientSession client = clients.connect(1);
         stallAWriteOf(client);
         return client;
+    }
+
+    /** All disks have finished one slow fsync, and have spent {@code phaseMs} on the next. */
+    private ClientSession clientDuringAnFsync(int sessionMs, int fsyncMs, int phaseMs) {
+        start(3, 0, Variant.USUAL);
+        ClientSession writer = clients.connect(2);
+        ClientSession client = clients.connect(1, sessionMs);
+        clients.pinging(client);
+        stage.simulation().peers().values().forEach(peer -> peer.storage().fsyncTakes(fsyncMs));
+        writer.send(set(B));
+        stage.pass(100);
+        writer.send(set(B));
+        stage.pass(fsyncMs - 100 + phaseMs);
+        return client;
+    }
+
+    private void awaitConnectResponse(ClientSession client, long sid, long limitMs) {
+        client.abandon();
+        client.connect(stage.peer(sid), 0);
+        for (int waitedMs = 0; waitedMs < limitMs && !client.isEstablished(); waitedMs += 10) {
+            stage.pass(10);
+        }
+        assertThat(client.isEstablished()).as("connected to server %d", sid).isTrue();
     }
 
     private void stallAWriteOf(ClientSession client) {

@@ -38,6 +38,7 @@ import io.paddock.server.zab.history.Self;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.LongSupplier;
 
 /**
  * Receives the requests of this server's clients, passes them to the current role, and responds when their transactions are applied.
@@ -290,7 +291,7 @@ public final class ClientRequests {
     }
 
     /** Connects the requests to a new role. A new leader must have applied its whole log. */
-    void beginRole(EnsembleRole role) {
+    void beginRole(EnsembleRole role, LongSupplier logDelayMs) {
         Tree tree = state.tree();
         if (role instanceof Leading leading) {
             long timeMs = Math.max(state.lastTxnTimeMs(), time.wallMs());
@@ -307,7 +308,8 @@ public final class ClientRequests {
                     locals,
                     listener,
                     timeMs);
-            serving = new ServingAsLeader(leading, sequencer, attachments, requests, tree.sessions(), world, time);
+            serving = new ServingAsLeader(
+                    leading, sequencer, attachments, requests, tree.sessions(), world, time, logDelayMs);
             leading.tell(serving);
         } else if (role instanceof InSync learner) {
             serving = new ServingAsLearner(learner, tree.sessions(), attachments, requests, world);

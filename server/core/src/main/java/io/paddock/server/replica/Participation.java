@@ -112,6 +112,11 @@ public final class Participation {
         return failover.releasesClients(role(), nowMs());
     }
 
+    /** See {@link FailoverPolicy#logDelayMs}. */
+    long logDelayMs() {
+        return failover.logDelayMs(nowMs());
+    }
+
     private final class ProbePort implements VoterProbe.Port {
         @Override
         public void send(long sid, Notification notification) {

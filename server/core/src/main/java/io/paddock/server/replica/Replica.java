@@ -509,7 +509,7 @@ public final class Replica {
             if (to instanceof Leading || (to.serves() && hold.isActive())) {
                 applyNow();
             }
-            clients.beginRole(to);
+            clients.beginRole(to, participation::logDelayMs);
             roleIsNew = true;
             if (stopping) {
                 clients.serving().onStopping();

@@ -232,6 +232,11 @@ public final class FailoverPolicy {
         fsync.onLogSynced(nowMs);
     }
 
+    /** Returns how long a new transaction may take to reach this server's disk. */
+    public long logDelayMs(long nowMs) {
+        return fsync.logDelayMs(nowMs);
+    }
+
     public void onTransition(EnsembleRole last, EnsembleRole next, long nowMs) {
         suspicion = null;
         failoverAtMs = NEVER;

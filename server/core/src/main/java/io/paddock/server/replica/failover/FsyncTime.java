@@ -46,4 +46,11 @@ final class FsyncTime {
     long ms() {
         return lastMs;
     }
+
+    /** Returns how long a new transaction may take to reach the disk: the rest of the running fsync, and its own. */
+    long logDelayMs(long nowMs) {
+        // A longer busy time may include the epoch files of an election, so the log's fsync may have just begun.
+        long elapsedMs = busyMs(nowMs) < lastMs ? busyMs(nowMs) : 0;
+        return 2 * lastMs - elapsedMs;
+    }
 }

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * The leader's queue of client reconnects that are waiting for a response (guarantee G5). For a reconnect, the leader proposes a
@@ -14,7 +15,8 @@ import java.util.function.LongConsumer;
  * carries the marker's zxid as the new connection's fencing token.
  *
  * <p>Normally the leader responds when the marker is committed. On a slow disk, the client would time out before that. So if the client's
- * server can wait for the marker itself, the leader sends an <em>early</em> response, as soon as a quorum has confirmed this leader.
+ * server can wait for the marker itself, the leader sends an <em>early</em> response, as soon as a quorum has confirmed this leader. That
+ * response starts the client's read timeout, so it is {@linkplain #earlyDelayMs delayed} if the marker would outlast that timeout.
  *
  * <p>A client can still time out and try another server. A new marker for each attempt would take just as long. So further attempts get no
  * early response, and share one marker. The newer connection takes over the marker, and the older connection gets a lower token, so that
@@ -33,6 +35,7 @@ final class Reconnects {
         private final LongConsumer callback;
         private long token;
         private long proposedMs;
+        private long earlyAtMs;
         private int timeoutMs;
         private boolean early;
         private boolean tookOver;
@@ -50,6 +53,7 @@ final class Reconnects {
     private final Leading leading;
     private final Sequencer sequencer;
     private final StepTime time;
+    private final LongSupplier logDelayMs;
     /**
      * The waiting reconnects by the ID of the learner's connection. They are kept in order, because a learner matches responses to its
      * requests by their order.
@@ -66,10 +70,12 @@ final class Reconnects {
      */
     private final Map<Long, Long> slowUntilMs = new LinkedHashMap<>();
 
-    Reconnects(Leading leading, Sequencer sequencer, StepTime time) {
+    /** @param logDelayMs estimates how long a new transaction may take to reach the leader's disk */
+    Reconnects(Leading leading, Sequencer sequencer, StepTime time, LongSupplier logDelayMs) {
         this.leading = leading;
         this.sequencer = sequencer;
         this.time = time;
+        this.logDelayMs = logDelayMs;
     }
 
     /** Fences the older connections of an open session. {@code callback} receives the new connection's token. */
@@ -83,6 +89,7 @@ final class Reconnects {
             uncommitted.remove(sessionId);
             newer = new Reconnect(sequencer.mark(sessionId), nowMs, callback);
             newer.early = mayRespondEarly && older == null && !wasSlow;
+            newer.earlyAtMs = nowMs + earlyDelayMs(timeoutMs);
         } else {
             older.token = older.markerZxid - 1;
             older.early = false;
@@ -93,6 +100,15 @@ final class Reconnects {
         newer.timeoutMs = timeoutMs;
         uncommitted.put(sessionId, newer);
         enqueue(connectionId, newer);
+    }
+
+    /**
+     * Returns how long to delay an early response, so that the marker is committed within the client's read timeout. That timeout is two
+     * thirds of the session timeout, and three fifths leave a margin. With three servers, the connect timeout is a third of the session
+     * timeout, so the delay is at most a quarter. The commit ends the delay, so a wrong estimate costs nothing on fast disks.
+     */
+    private long earlyDelayMs(int timeoutMs) {
+        return Math.max(0, Math.min(logDelayMs.getAsLong() - 3L * timeoutMs / 5, timeoutMs / 4));
     }
 
     /** Returns true if the session has recently had a slow marker. Removes that entry, and the expired entries of other sessions. */
@@ -165,6 +181,6 @@ final class Reconnects {
         boolean confirmed = leading.confirmation().beforeMs() > reconnect.requestedMs;
         return reconnect.markerZxid <= leading.committed()
                 ? confirmed || !reconnect.tookOver
-                : confirmed && reconnect.early;
+                : confirmed && reconnect.early && time.memberMs() >= reconnect.earlyAtMs;
     }
 }

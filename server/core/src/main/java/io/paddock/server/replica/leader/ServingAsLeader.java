@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -62,10 +63,11 @@ public final class ServingAsLeader implements Serving {
             PendingRequests requests,
             Map<Long, Integer> committedSessions,
             EnsembleEffects effects,
-            StepTime time) {
+            StepTime time,
+            LongSupplier logDelayMs) {
         this.leading = leading;
         this.sequencer = sequencer;
-        this.reconnects = new Reconnects(leading, sequencer, time);
+        this.reconnects = new Reconnects(leading, sequencer, time, logDelayMs);
         this.attachments = attachments;
         this.requests = requests;
         this.committedSessions = committedSessions;
