@@ -62,14 +62,12 @@ class GrayScenarioTest {
     }
 
     @Test
-    void aFollowerThatPausedDuringAnFsyncStillReplacesAHungLeaderQuickly() {
+    void aSingleSlowFsyncStopsDelayingTheFailover() {
         start(3, 0);
         ClientSession writer = clients.connect(2);
-        clients.hangDisks(100, 1);
+        clients.hangDisks(1_000, 1);
         writer.send(set(A));
-        stage.pass(50);
-        stage.peer(1).pause(2_000);
-        stage.pass(3_000);
+        stage.pass(1_000 + 4 * 1_000);
         requireFastFailover();
     }
 

@@ -260,12 +260,12 @@ class SlowReconnectScenarioTest {
         clients.requireConnected(client);
     }
 
-    /** With a session of 6 s, a client waits 2 s for a connect response and 4 s for a read. Two fsyncs fit only into the sum. */
+    /** With a session of 6 s, a client waits 2 s for a connect response and 4 s for a read. Two fsyncs take 5.2 s. */
     @Test
     void oneAttemptIsEnoughIfTheMarkerOutlastsOnlyTheReadTimeout() {
         for (int phaseMs = 100; phaseMs < 2_600; phaseMs += 300) {
             for (long sid = 1; sid <= 3; sid++) {
-                ClientSession client = clientDuringAnFsync(6_000, 2_600, phaseMs);
+                ClientSession client = clientDuringAnFsync(3, 6_000, 2_600, phaseMs);
                 awaitConnectResponse(client, sid, 2_000);
                 client.send(new GetData(A, false));
                 stage.pass(3_900);
@@ -279,13 +279,20 @@ class SlowReconnectScenarioTest {
 
     @Test
     void aLongSessionGetsItsConnectResponseAtOnceOnSlowDisks() {
-        awaitConnectResponse(clientDuringAnFsync(10_000, 2_600, 100), 2, CONFIRMATION_MS);
+        awaitConnectResponse(clientDuringAnFsync(3, 10_000, 2_600, 100), 2, CONFIRMATION_MS);
     }
 
-    /** A longer delay would make the attempt time out, and also the attempts of other clients that wait behind it. */
+    /** The marker needs only its own fsync, which is shorter than the read timeout. */
     @Test
-    void theConnectResponseMeetsTheConnectTimeoutOnAnyDisk() {
-        awaitConnectResponse(clientDuringAnFsync(6_000, 4_000, 100), 2, 2_000);
+    void aShortSessionGetsItsConnectResponseAtOnceOnIdleSlowDisks() {
+        awaitConnectResponse(clientDuringAnFsync(3, 6_000, 2_600, 2_600 + 100), 2, CONFIRMATION_MS);
+    }
+
+    @Test
+    void aDelayedConnectResponseMeetsTheConnectTimeout() {
+        for (int voters : List.of(3, 5, 7)) {
+            awaitConnectResponse(clientDuringAnFsync(voters, 6_000, 4_000, 100), 2, 6_000 / voters);
+        }
     }
 
     @Test
@@ -297,7 +304,7 @@ class SlowReconnectScenarioTest {
         clients.pinging(client);
         stage.pass(2_200 + 3_000);
         clients.hangDisks(STALL_MS, 1, 2, 3);
-        awaitConnectResponse(client, 1, 1_000);
+        moveEarly(client, 1);
     }
 
     @Test
@@ -327,9 +334,9 @@ class SlowReconnectScenarioTest {
         return client;
     }
 
-    /** All disks have finished one slow fsync, and have spent {@code phaseMs} on the next. */
-    private ClientSession clientDuringAnFsync(int sessionMs, int fsyncMs, int phaseMs) {
-        start(3, 0, Variant.USUAL);
+    /** All disks have finished one slow fsync, and began a second one {@code phaseMs} ago. */
+    private ClientSession clientDuringAnFsync(int voters, int sessionMs, int fsyncMs, int phaseMs) {
+        start(voters, 0, Variant.USUAL);
         ClientSession writer = clients.connect(2);
         ClientSession client = clients.connect(1, sessionMs);
         clients.pinging(client);

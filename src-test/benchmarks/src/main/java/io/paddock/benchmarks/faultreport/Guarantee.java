@@ -39,7 +39,7 @@ enum Guarantee {
 
     /**
      * An idle client's last confirmed ping can be almost half a short session old when the pause begins, so even a short pause can reach the
-     * connection's deadline. One server starts with 4 idle clients that have short sessions.
+     * connection's deadline. The limit is a third of the idle clients with short sessions at three servers.
      */
     private static double priceOfPause(Cell cell) {
         return cell.row().has(Trait.PAUSES_LEADER) && cell.measure() == Measure.IDLE_DISCONNECTED ? 4 : 0;

@@ -70,12 +70,14 @@ public final class FailoverPolicy {
         this.options = self.options();
         this.election = election;
         this.probe = new VoterProbe(self, election, port);
-        this.fsync = new FsyncTime(nowMs, options.heartbeatGapMs());
+        this.fsync = new FsyncTime(nowMs);
     }
 
     /** Returns the next role if this server should leave its leader now; otherwise null. */
     public Looking onTick(EnsembleRole role, long nowMs) {
-        fsync.onTick(nowMs, self.history().atRest());
+        if (self.history().atRest()) {
+            fsync.onIdle(nowMs);
+        }
         if (role instanceof InSync learner) {
             String reason = reasonToLeave(learner, nowMs);
             return reason == null
@@ -142,14 +144,14 @@ public final class FailoverPolicy {
             probe.begin(nowMs - silentMs);
         }
         // A server votes only when its disk is idle.
-        boolean isReady = self.voter() && self.history().atRest() && silentMs >= electionMs();
+        boolean isReady = self.voter() && self.history().atRest() && silentMs >= electionMs(nowMs);
         suspicion = isReady ? LeaderContact.READY_TO_LEAVE : LeaderContact.SILENT;
         probe.sendProbes(nowMs);
     }
 
     /** Returns the estimated duration of an election, assuming that all disks are as fast as this server's. */
-    private long electionMs() {
-        return FSYNCS_PER_ELECTION * fsync.ms();
+    private long electionMs(long nowMs) {
+        return FSYNCS_PER_ELECTION * fsync.ms(nowMs);
     }
 
     /**
@@ -164,7 +166,7 @@ public final class FailoverPolicy {
         }
         long leader = role.master().leader();
         // A new leader is silent while it waits for a quorum, and while the epoch is written.
-        if (usesShortTimeout && nowMs - 2 * options.joinSilenceMs() - electionMs() >= shortTimeoutStartMs(role)) {
+        if (usesShortTimeout && nowMs - 2 * options.joinSilenceMs() - electionMs(nowMs) >= shortTimeoutStartMs(role)) {
             String phase = role instanceof Discovering ? "discovery" : "synchronization";
             return new Looking(phase + " with " + role.master() + " timed out", true, leader);
         }
@@ -232,9 +234,9 @@ public final class FailoverPolicy {
         fsync.onLogSynced(nowMs);
     }
 
-    /** Returns how long a new transaction may take to reach this server's disk. */
+    /** Returns how long a new transaction may take to reach this server's disk: the rest of the running fsync, and its own. */
     public long logDelayMs(long nowMs) {
-        return fsync.logDelayMs(nowMs);
+        return (self.history().atRest() ? 0 : fsync.remainingMs(nowMs)) + fsync.ms(nowMs);
     }
 
     public void onTransition(EnsembleRole last, EnsembleRole next, long nowMs) {
@@ -284,13 +286,13 @@ public final class FailoverPolicy {
                 || fsync.busyMs(nowMs)
                         > options.joinSilenceMs()
                                 + REJOIN_MS
-                                + electionMs() // A server rejoins only when its disk is idle.
+                                + electionMs(nowMs) // A server rejoins only when its disk is idle.
                 || (ended instanceof InSync learner
                         && cutOffMs >= options.silenceMs() + REJOIN_MS
                         && !probe.hasLeaderResponded(learner.leaderSid(), nowMs));
         moveClientsAtMs = nowMs + (hasWaitedTooLong ? FIRST_VOTES_MS : REJOIN_MS);
         boolean leftEarly = cutOffMs > 0 && ended instanceof InSync;
-        holdEndsMs = Math.max(moveClientsAtMs + electionMs(), leftEarly ? nowMs + syncLimitInMs : nowMs);
+        holdEndsMs = Math.max(moveClientsAtMs + electionMs(nowMs), leftEarly ? nowMs + syncLimitInMs : nowMs);
         sawElection = probe.isQuorumElecting(nowMs);
         probe.begin(nowMs);
     }

@@ -1,41 +1,31 @@
 package io.paddock.server.replica.failover;
 
 /**
- * Estimates how long an fsync of this server's log takes. The estimate is the time of the last fsync. An fsync during which this process
- * paused does not count, because it says nothing about the disk. Owned by the replica thread.
+ * Estimates how long an fsync of this server's log takes. One slow fsync may be the first of a slow disk, or only a stall or a process pause.
+ * So it counts for a limited time, and then the estimate is the shorter of the last two fsyncs. Owned by the replica thread.
  */
 final class FsyncTime {
-    private final long tickGapMsMax;
-    private long lastTickMs;
-    private long busySinceMs;
-    private boolean pausedWhileBusy;
-    private long lastMs;
+    /** A single slow fsync counts for this multiple of its duration. That is about as long as an election would take at its speed. */
+    private static final int SINGLE_FSYNC_LIFETIME = 4;
 
-    /** @param tickGapMsMax a longer time without a tick is a pause of this process */
-    FsyncTime(long nowMs, long tickGapMsMax) {
-        this.tickGapMsMax = tickGapMsMax;
-        this.lastTickMs = nowMs;
+    private long busySinceMs;
+    private long lastMs;
+    private long lastEndedMs;
+    private long beforeLastMs;
+
+    FsyncTime(long nowMs) {
         this.busySinceMs = nowMs;
     }
 
-    void onTick(long nowMs, boolean isIdle) {
-        pausedWhileBusy = !isIdle && hasPaused(nowMs);
-        lastTickMs = nowMs;
-        if (isIdle) {
-            busySinceMs = nowMs;
-        }
-    }
-
-    void onLogSynced(long nowMs) {
-        if (!hasPaused(nowMs)) {
-            lastMs = busyMs(nowMs);
-        }
-        pausedWhileBusy = false;
+    void onIdle(long nowMs) {
         busySinceMs = nowMs;
     }
 
-    private boolean hasPaused(long nowMs) {
-        return pausedWhileBusy || nowMs - lastTickMs > tickGapMsMax;
+    void onLogSynced(long nowMs) {
+        beforeLastMs = lastMs;
+        lastMs = nowMs - busySinceMs;
+        lastEndedMs = nowMs;
+        busySinceMs = nowMs;
     }
 
     /** Returns the time in ms for which the log has had pending writes without completing an fsync. */
@@ -43,14 +33,13 @@ final class FsyncTime {
         return nowMs - busySinceMs;
     }
 
-    long ms() {
-        return lastMs;
+    long ms(long nowMs) {
+        return nowMs - lastEndedMs < SINGLE_FSYNC_LIFETIME * lastMs ? lastMs : Math.min(lastMs, beforeLastMs);
     }
 
-    /** Returns how long a new transaction may take to reach the disk: the rest of the running fsync, and its own. */
-    long logDelayMs(long nowMs) {
+    /** Returns the expected rest of the running fsync. */
+    long remainingMs(long nowMs) {
         // A longer busy time may include the epoch files of an election, so the log's fsync may have just begun.
-        long elapsedMs = busyMs(nowMs) < lastMs ? busyMs(nowMs) : 0;
-        return 2 * lastMs - elapsedMs;
+        return busyMs(nowMs) < ms(nowMs) ? ms(nowMs) - busyMs(nowMs) : ms(nowMs);
     }
 }

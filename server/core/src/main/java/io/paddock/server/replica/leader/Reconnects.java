@@ -87,9 +87,10 @@ final class Reconnects {
         Reconnect newer;
         if (older == null || older.responded) {
             uncommitted.remove(sessionId);
+            long delayMs = earlyDelayMs(timeoutMs); // Before the marker makes an idle log busy.
             newer = new Reconnect(sequencer.mark(sessionId), nowMs, callback);
             newer.early = mayRespondEarly && older == null && !wasSlow;
-            newer.earlyAtMs = nowMs + earlyDelayMs(timeoutMs);
+            newer.earlyAtMs = nowMs + delayMs;
         } else {
             older.token = older.markerZxid - 1;
             older.early = false;
@@ -103,12 +104,15 @@ final class Reconnects {
     }
 
     /**
-     * Returns how long to delay an early response, so that the marker is committed within the client's read timeout. That timeout is two
-     * thirds of the session timeout, and three fifths leave a margin. With three servers, the connect timeout is a third of the session
-     * timeout, so the delay is at most a quarter. The commit ends the delay, so a wrong estimate costs nothing on fast disks.
+     * Returns how long to delay an early response, so that the marker is committed within 90 % of the client's read timeout. The delay stays
+     * below the connect timeout, which is the session timeout divided by the number of servers. The commit ends the delay, so a wrong estimate
+     * costs nothing on fast disks.
      */
     private long earlyDelayMs(int timeoutMs) {
-        return Math.max(0, Math.min(logDelayMs.getAsLong() - 3L * timeoutMs / 5, timeoutMs / 4));
+        long readTimeoutMs = 2L * timeoutMs / 3;
+        long excessMs = logDelayMs.getAsLong() - readTimeoutMs * 9 / 10;
+        int servers = leading.configuration().current().peers().size();
+        return Math.max(0, Math.min(excessMs, timeoutMs / (servers + 1)));
     }
 
     /** Returns true if the session has recently had a slow marker. Removes that entry, and the expired entries of other sessions. */
