@@ -143,15 +143,17 @@ public final class FailoverPolicy {
             respondedAfterMs = NEVER;
             probe.begin(nowMs - silentMs);
         }
+        // A needless election on slow disks is expensive, so one slow fsync is enough to make this server wait.
+        long costMs = FSYNCS_PER_ELECTION * fsync.recentMs(nowMs);
         // A server votes only when its disk is idle.
-        boolean isReady = self.voter() && self.history().atRest() && silentMs >= electionMs(nowMs);
+        boolean isReady = self.voter() && self.history().atRest() && silentMs >= costMs;
         suspicion = isReady ? LeaderContact.READY_TO_LEAVE : LeaderContact.SILENT;
         probe.sendProbes(nowMs);
     }
 
     /** Returns the estimated duration of an election, assuming that all disks are as fast as this server's. */
-    private long electionMs(long nowMs) {
-        return FSYNCS_PER_ELECTION * fsync.ms(nowMs);
+    private long electionMs() {
+        return FSYNCS_PER_ELECTION * fsync.ms();
     }
 
     /**
@@ -166,7 +168,7 @@ public final class FailoverPolicy {
         }
         long leader = role.master().leader();
         // A new leader is silent while it waits for a quorum, and while the epoch is written.
-        if (usesShortTimeout && nowMs - 2 * options.joinSilenceMs() - electionMs(nowMs) >= shortTimeoutStartMs(role)) {
+        if (usesShortTimeout && nowMs - 2 * options.joinSilenceMs() - electionMs() >= shortTimeoutStartMs(role)) {
             String phase = role instanceof Discovering ? "discovery" : "synchronization";
             return new Looking(phase + " with " + role.master() + " timed out", true, leader);
         }
@@ -236,7 +238,7 @@ public final class FailoverPolicy {
 
     /** Returns how long a new transaction may take to reach this server's disk: the rest of the running fsync, and its own. */
     public long logDelayMs(long nowMs) {
-        return (self.history().atRest() ? 0 : fsync.remainingMs(nowMs)) + fsync.ms(nowMs);
+        return (self.history().atRest() ? 0 : fsync.remainingMs(nowMs)) + fsync.recentMs(nowMs);
     }
 
     public void onTransition(EnsembleRole last, EnsembleRole next, long nowMs) {
@@ -286,13 +288,13 @@ public final class FailoverPolicy {
                 || fsync.busyMs(nowMs)
                         > options.joinSilenceMs()
                                 + REJOIN_MS
-                                + electionMs(nowMs) // A server rejoins only when its disk is idle.
+                                + electionMs() // A server rejoins only when its disk is idle.
                 || (ended instanceof InSync learner
                         && cutOffMs >= options.silenceMs() + REJOIN_MS
                         && !probe.hasLeaderResponded(learner.leaderSid(), nowMs));
         moveClientsAtMs = nowMs + (hasWaitedTooLong ? FIRST_VOTES_MS : REJOIN_MS);
         boolean leftEarly = cutOffMs > 0 && ended instanceof InSync;
-        holdEndsMs = Math.max(moveClientsAtMs + electionMs(nowMs), leftEarly ? nowMs + syncLimitInMs : nowMs);
+        holdEndsMs = Math.max(moveClientsAtMs + electionMs(), leftEarly ? nowMs + syncLimitInMs : nowMs);
         sawElection = probe.isQuorumElecting(nowMs);
         probe.begin(nowMs);
     }

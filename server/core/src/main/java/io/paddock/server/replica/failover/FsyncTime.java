@@ -2,10 +2,10 @@ package io.paddock.server.replica.failover;
 
 /**
  * Estimates how long an fsync of this server's log takes. One slow fsync may be the first of a slow disk, or only a stall or a process pause.
- * So it counts for a limited time, and then the estimate is the shorter of the last two fsyncs. Owned by the replica thread.
+ * So {@link #ms} ignores it, and {@link #recentMs} uses it for a limited time. Owned by the replica thread.
  */
 final class FsyncTime {
-    /** A single slow fsync counts for this multiple of its duration. That is about as long as an election would take at its speed. */
+    /** A single slow fsync is forgotten after this multiple of its duration. That is about as long as an election would take at its speed. */
     private static final int SINGLE_FSYNC_LIFETIME = 4;
 
     private long busySinceMs;
@@ -33,13 +33,18 @@ final class FsyncTime {
         return nowMs - busySinceMs;
     }
 
-    long ms(long nowMs) {
-        return nowMs - lastEndedMs < SINGLE_FSYNC_LIFETIME * lastMs ? lastMs : Math.min(lastMs, beforeLastMs);
+    long ms() {
+        return Math.min(lastMs, beforeLastMs);
+    }
+
+    long recentMs(long nowMs) {
+        return nowMs - lastEndedMs < SINGLE_FSYNC_LIFETIME * lastMs ? lastMs : ms();
     }
 
     /** Returns the expected rest of the running fsync. */
     long remainingMs(long nowMs) {
+        long fsyncMs = recentMs(nowMs);
         // A longer busy time may include the epoch files of an election, so the log's fsync may have just begun.
-        return busyMs(nowMs) < ms(nowMs) ? ms(nowMs) - busyMs(nowMs) : ms(nowMs);
+        return busyMs(nowMs) < fsyncMs ? fsyncMs - busyMs(nowMs) : fsyncMs;
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  * early response, and share one marker. The newer connection takes over the marker, and the older connection gets a lower token, so that
  * the marker fences it. Sharing is safe only while no connection has received that marker as its token.
  *
- * <p>If a marker takes longer than the client's read timeout, the client disconnects before the commit. The same would happen after another
+ * <p>If a marker takes longer than the client's read timeout, the client may disconnect before the commit. The same would happen after another
  * early response, so the session's next attempt gets no early response. This rule also applies if a write was queued after the marker,
  * because that write can take two fsyncs.
  *
@@ -105,8 +105,8 @@ final class Reconnects {
 
     /**
      * Returns how long to delay an early response, so that the marker is committed within 90 % of the client's read timeout. The delay stays
-     * below the connect timeout, which is the session timeout divided by the number of servers. The commit ends the delay, so a wrong estimate
-     * costs nothing on fast disks.
+     * below the connect timeout of a client that lists each server once. The commit ends the delay, so a wrong estimate costs nothing on fast
+     * disks.
      */
     private long earlyDelayMs(int timeoutMs) {
         long readTimeoutMs = 2L * timeoutMs / 3;
