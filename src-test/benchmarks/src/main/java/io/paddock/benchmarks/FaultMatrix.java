@@ -28,7 +28,7 @@ public final class FaultMatrix {
 
               --products LIST  zookeeper, paddock (this build) and the directory of another Paddock distribution,
                                with commas (zookeeper,paddock)
-              --runs N         runs of each row on each product (3)
+              --runs N         runs of each row on each product (3); a row with an unexplained loss gets at least 9
               --results FILE   append each result to this file, and skip the runs that it already has (a new file)
               --report         run nothing, and print the tables for --results
               --parallel N     ensembles in a wave; each needs about 300 MB (24)
@@ -39,6 +39,9 @@ public final class FaultMatrix {
 
     /** The command with which the entry point runs {@link FaultWaves}. */
     public static final String WAVES_COMMAND = "fault-waves";
+
+    /** Chance marks some of the many cells as worse after three runs. The added runs join the first ones, and replace none. */
+    private static final int RUNS_OF_FAILING_ROWS = 9;
 
     private static final Duration LIMIT = Duration.ofDays(1);
 
@@ -168,7 +171,8 @@ public final class FaultMatrix {
             System.err.println(e.getMessage() + "\n\n" + USAGE);
             return 2;
         }
-        if (!plan.reportOnly() && !plan.table().missingRuns().isEmpty()) {
+        if (!plan.reportOnly()
+                && !(plan.table().missingRuns().isEmpty() && rowsToExtend(plan).isEmpty())) {
             measure(plan, logs, arguments, entryPoint);
         }
         FaultTable table = plan.table();
@@ -195,9 +199,35 @@ public final class FaultMatrix {
         for (Contender product : plan.products().keySet()) {
             FaultJvms.createArchive(product, data);
         }
-        String[] all = Stream.concat(Stream.of(WAVES_COMMAND, logs.toString(), data.toString()), arguments.stream())
+        namespaces.run(entryPoint, LIMIT.toSeconds(), wavesCommand(logs, data, arguments));
+        List<String> failing = rowsToExtend(plan);
+        if (!failing.isEmpty()) {
+            System.out.println("Adding runs to the rows with an unexplained loss: " + String.join(", ", failing));
+            List<String> more = withoutRows(arguments);
+            more.addAll(List.of("--runs", String.valueOf(RUNS_OF_FAILING_ROWS)));
+            more.addAll(failing);
+            namespaces.run(entryPoint, LIMIT.toSeconds(), wavesCommand(logs, data, more));
+        }
+    }
+
+    private static List<String> rowsToExtend(Plan plan) throws IOException {
+        return plan.table().failingRowsWithFewerRuns(RUNS_OF_FAILING_ROWS);
+    }
+
+    /** Every option of a measurement has a value. */
+    private static List<String> withoutRows(List<String> arguments) {
+        List<String> options = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            if (arguments.get(i).startsWith("--")) {
+                options.addAll(arguments.subList(i, i + 2));
+            }
+        }
+        return options;
+    }
+
+    private static String[] wavesCommand(Path logs, Path data, List<String> arguments) {
+        return Stream.concat(Stream.of(WAVES_COMMAND, logs.toString(), data.toString()), arguments.stream())
                 .toArray(String[]::new);
-        namespaces.run(entryPoint, LIMIT.toSeconds(), all);
     }
 
     /** Also runs after Ctrl-C and SIGTERM. */

@@ -49,6 +49,16 @@ public final class FaultTable {
         return missing;
     }
 
+    /** Returns the names of the rows that fail the matrix with fewer than this many runs of a product. */
+    public List<String> failingRowsWithFewerRuns(int runs) {
+        return cells().filter(Cell::isUnexplainedLoss)
+                .filter(cell ->
+                        cell.zooKeeperRuns().size() < runs || cell.paddockRuns().size() < runs)
+                .map(cell -> cell.row().name())
+                .distinct()
+                .toList();
+    }
+
     public String markdown() {
         return "## For the manual\n\n" + manual() + "\n## For the internals\n\n" + internals() + "\n## Verdict\n\n"
                 + verdict();

@@ -175,6 +175,20 @@ class FaultTableTest {
     }
 
     @Test
+    void onlyARowWithAnUnexplainedLossAsksForMoreRuns() throws IOException {
+        plant(PLAIN, Measure.READER_WAIT, "1 1 1", "5 5 5");
+        plant(PLAIN, Measure.WRITER_WAIT, "1 1 1", "5 5 5");
+        plant(CUT_OFF, Measure.WRITER_WAIT, "5 5 5", "5 5 5");
+        plant(CUT_OFF, Measure.READER_WAIT, "1 1 1", "5 5 5");
+
+        FaultTable table = table(PLAIN, CUT_OFF);
+
+        assertThat(table.failingRowsWithFewerRuns(4)).containsExactly("plain");
+        assertThat(table.failingRowsWithFewerRuns(3)).isEmpty();
+        assertThat(table.exitCode()).isEqualTo(1);
+    }
+
+    @Test
     void aTruncatedLineIsReported() throws IOException {
         plant(PLAIN, Measure.LOCK, "1", "1");
         assertThat(table(PLAIN).exitCode()).isZero();
