@@ -93,6 +93,25 @@ class MembersScenarioTest {
         assertThat(leader.leads()).isFalse();
     }
 
+    /** H32, L3: the new members have no quorum without the leader. The follower cannot serve before the reconfig is committed. */
+    @Test
+    void aLeaderWaitsForItsOwnDiskWhileAFollowerRejoinsDuringAReconfig() {
+        SimPeer leader = ensemble();
+        Probe probe = stage.session(leader);
+        long staying = follower(leader);
+        long leaving = 6 - leader.sid() - staying;
+        long stallMs = 4 * stage.simulation().world().zabOptions().syncLimitMs();
+        leader.storage().hangUntil(stage.nowMs() + stallMs);
+        Probe.Request change = change(probe, null, Long.toString(leaving));
+        stage.pass(50);
+        stage.simulation().world().network().breakLinksOf(staying);
+        stage.pass(stallMs - 100);
+        assertThat(stage.peer(staying).serves()).isFalse();
+        stage.done(change);
+        stage.await("the follower serves again", stage.peer(staying)::serves);
+        assertThat(stage.simulation().world().witness().establishedCount()).isEqualTo(1);
+    }
+
     /** H37.2: the old leader has committed the change, and dies before it could say so. The next one completes it. */
     @Test
     void theNextLeaderCompletesAReconfigWhoseCommitWasLost() {

@@ -5,6 +5,8 @@ import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Observing;
+import io.paddock.server.zab.Synchronizing;
+import java.util.function.LongPredicate;
 
 /**
  * Looks whether one peer makes progress in its role (L3): a leader commits what it has proposed and has followers, a
@@ -63,6 +65,9 @@ final class Vigil {
 
     private boolean makesProgress() {
         if (role instanceof Leading leading) {
+            if (isDiskStalled() && needsOwnDisk(sid -> follows(sid, leading.epoch()) || synchronizes(sid))) {
+                return true;
+            }
             // A leader waits for its own disk if its followers could not replace it.
             boolean moves = leading.outstanding() == 0
                     || peer.tree().lastZxid() != committed
@@ -76,6 +81,20 @@ final class Vigil {
         return world.workload().peers().values().stream()
                 .anyMatch(
                         other -> other.leads() && !other.pauses() && ((Leading) other.replicaRole()).epoch() == epoch);
+    }
+
+    /** Returns true if these servers are a quorum with the leader, but not without it. */
+    private boolean needsOwnDisk(LongPredicate others) {
+        return !peer.quorums().isQuorum(others) && peer.quorums().isQuorum(others.or(sid -> sid == peer.sid()));
+    }
+
+    /** A voter that joins during a reconfig stays in this phase until the reconfig is committed. */
+    private boolean synchronizes(long sid) {
+        SimPeer other = world.workload().peers().get(sid);
+        return other.isUp()
+                && !other.pauses()
+                && other.replicaRole() instanceof Synchronizing joining
+                && joining.master().leader() == peer.sid();
     }
 
     private boolean follows(long sid, long epoch) {
