@@ -4,6 +4,7 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
+import io.paddock.server.replica.context.FsyncTime;
 import io.paddock.server.replica.context.StepTime;
 import io.paddock.server.replica.failover.FailoverPolicy;
 import io.paddock.server.replica.failover.VoterProbe;
@@ -44,6 +45,7 @@ public final class Participation {
     private final DisasterRecovery recovery;
     private final PeerWorld world;
     private final StepTime time;
+    private final FsyncTime fsync;
     private final FailoverPolicy failover;
     private final RoleMachine machine;
 
@@ -62,7 +64,8 @@ public final class Participation {
         this.recovery = recovery;
         this.world = world;
         this.time = time;
-        this.failover = new FailoverPolicy(self, election, new ProbePort(), nowMs());
+        this.fsync = new FsyncTime(nowMs());
+        this.failover = new FailoverPolicy(self, election, new ProbePort(), fsync);
         this.machine = new RoleMachine(self, election, this::send, world, listener, failover, random, time);
     }
 
@@ -77,6 +80,9 @@ public final class Participation {
     /** Call every few milliseconds. */
     void onTick() {
         machine.become(role().onTick(nowMs(), world));
+        if (history.atRest()) {
+            fsync.onIdle(nowMs());
+        }
         applyFailoverPolicy();
         election.onTick(nowMs(), this::send);
         machine.settle();
@@ -112,9 +118,9 @@ public final class Participation {
         return failover.releasesClients(role(), nowMs());
     }
 
-    /** See {@link FailoverPolicy#logDelayMs}. */
+    /** Returns how long a new transaction may take to reach this server's disk: the rest of the running fsync, and its own. */
     long logDelayMs() {
-        return failover.logDelayMs(nowMs());
+        return (history.atRest() ? 0 : fsync.remainingMs(nowMs())) + fsync.recentMs(nowMs());
     }
 
     private final class ProbePort implements VoterProbe.Port {
@@ -216,7 +222,7 @@ public final class Participation {
 
     void onLogSynced(long zxid) {
         history.onLogSynced(zxid);
-        failover.onLogSynced(nowMs());
+        fsync.onLogSynced(nowMs());
         step(current -> current.onLogSynced(nowMs(), world));
     }
 

@@ -11,6 +11,7 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.replica.context.FsyncTime;
 import io.paddock.server.replica.failover.FailoverPolicy;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.RecentTxns;
@@ -100,7 +101,7 @@ class LearnerRolesTest {
         Self self = Zab.self(1, 3, history);
         Ensemble members = self.configuration().current();
         FastElection election = new FastElection(1, members, members, "", ElectionOptions.DEFAULTS);
-        FailoverPolicy policy = new FailoverPolicy(self, election, null, 0);
+        FailoverPolicy policy = new FailoverPolicy(self, election, null, new FsyncTime(0));
         policy.onTransition(new Looking("start", false), role, 0);
         for (long nowMs : new long[] {1_500, 1_800}) {
             for (long sid = 2; sid <= 3; sid++) {

@@ -3,6 +3,7 @@ package io.paddock.server.replica.failover;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.election.LeaderContact;
 import io.paddock.server.election.Notification;
+import io.paddock.server.replica.context.FsyncTime;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
@@ -65,19 +66,17 @@ public final class FailoverPolicy {
     /** Whether a quorum has been electing since this server last served. */
     private boolean sawElection;
 
-    public FailoverPolicy(Self self, FastElection election, VoterProbe.Port port, long nowMs) {
+    /** @param fsync is kept up to date by the caller */
+    public FailoverPolicy(Self self, FastElection election, VoterProbe.Port port, FsyncTime fsync) {
         this.self = self;
         this.options = self.options();
         this.election = election;
         this.probe = new VoterProbe(self, election, port);
-        this.fsync = new FsyncTime(nowMs);
+        this.fsync = fsync;
     }
 
     /** Returns the next role if this server should leave its leader now; otherwise null. */
     public Looking onTick(EnsembleRole role, long nowMs) {
-        if (self.history().atRest()) {
-            fsync.onIdle(nowMs);
-        }
         if (role instanceof InSync learner) {
             String reason = reasonToLeave(learner, nowMs);
             return reason == null
@@ -230,15 +229,6 @@ public final class FailoverPolicy {
     /** Called when an election connection to the given server has opened. */
     public void onConnected(long sid, long nowMs) {
         probe.onConnected(sid, nowMs);
-    }
-
-    public void onLogSynced(long nowMs) {
-        fsync.onLogSynced(nowMs);
-    }
-
-    /** Returns how long a new transaction may take to reach this server's disk: the rest of the running fsync, and its own. */
-    public long logDelayMs(long nowMs) {
-        return (self.history().atRest() ? 0 : fsync.remainingMs(nowMs)) + fsync.recentMs(nowMs);
     }
 
     public void onTransition(EnsembleRole last, EnsembleRole next, long nowMs) {

@@ -1,10 +1,10 @@
-package io.paddock.server.replica.failover;
+package io.paddock.server.replica.context;
 
 /**
  * Estimates how long an fsync of this server's log takes. One slow fsync may be the first of a slow disk, or only a stall or a process pause.
  * So {@link #ms} ignores it, and {@link #recentMs} uses it for a limited time. Owned by the replica thread.
  */
-final class FsyncTime {
+public final class FsyncTime {
     /** A single slow fsync is forgotten after this multiple of its duration. That is about as long as an election would take at its speed. */
     private static final int SINGLE_FSYNC_LIFETIME = 4;
 
@@ -13,15 +13,15 @@ final class FsyncTime {
     private long lastEndedMs;
     private long beforeLastMs;
 
-    FsyncTime(long nowMs) {
+    public FsyncTime(long nowMs) {
         this.busySinceMs = nowMs;
     }
 
-    void onIdle(long nowMs) {
+    public void onIdle(long nowMs) {
         busySinceMs = nowMs;
     }
 
-    void onLogSynced(long nowMs) {
+    public void onLogSynced(long nowMs) {
         beforeLastMs = lastMs;
         lastMs = nowMs - busySinceMs;
         lastEndedMs = nowMs;
@@ -29,20 +29,20 @@ final class FsyncTime {
     }
 
     /** Returns the time in ms for which the log has had pending writes without completing an fsync. */
-    long busyMs(long nowMs) {
+    public long busyMs(long nowMs) {
         return nowMs - busySinceMs;
     }
 
-    long ms() {
+    public long ms() {
         return Math.min(lastMs, beforeLastMs);
     }
 
-    long recentMs(long nowMs) {
+    public long recentMs(long nowMs) {
         return nowMs - lastEndedMs < SINGLE_FSYNC_LIFETIME * lastMs ? lastMs : ms();
     }
 
     /** Returns the expected rest of the running fsync. */
-    long remainingMs(long nowMs) {
+    public long remainingMs(long nowMs) {
         long fsyncMs = recentMs(nowMs);
         // A longer busy time may include the epoch files of an election, so the log's fsync may have just begun.
         return busyMs(nowMs) < fsyncMs ? fsyncMs - busyMs(nowMs) : fsyncMs;
