@@ -167,6 +167,15 @@ public final class ServerProcess implements AutoCloseable {
     /** SIGSTOP: its connections stay, and it does nothing until {@link #goOn}. It can still be killed. */
     public void hang() throws IOException {
         signal("STOP");
+        // On Linux, the server keeps working until one of its threads has been scheduled to take the signal.
+        Path status = Path.of("/proc", Long.toString(pid()), "status");
+        if (Files.exists(status)) {
+            Eventually.eventually(STOP_LIMIT, () -> {
+                if (!Files.readString(status, StandardCharsets.ISO_8859_1).contains("State:\tT")) {
+                    throw new AssertionError("process " + pid() + " has not stopped");
+                }
+            });
+        }
     }
 
     /** SIGCONT. */
