@@ -2,6 +2,7 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.faultreport.FaultTable;
 import io.paddock.benchmarks.faultreport.ResultFile;
+import io.paddock.benchmarks.faultreport.RunResult;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.network.Namespaces;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ public final class FaultMatrix {
 
               --products LIST  zookeeper, paddock (this build) and the directory of another Paddock distribution,
                                with commas (zookeeper,paddock)
-              --runs N         runs of each row on each product (3); a row with an unexplained loss gets at least 9
+              --runs N         runs of each row on each product (3); a row with an unexplained loss gets at least 10
               --results FILE   append each result to this file, and skip the runs that it already has (a new file)
               --report         run nothing, and print the tables for --results
               --parallel N     ensembles in a wave; each needs about 300 MB (24)
@@ -39,9 +41,6 @@ public final class FaultMatrix {
 
     /** The command with which the entry point runs {@link FaultWaves}. */
     public static final String WAVES_COMMAND = "fault-waves";
-
-    /** Chance marks some of the many cells as worse after three runs. The added runs join the first ones, and replace none. */
-    private static final int RUNS_OF_FAILING_ROWS = 9;
 
     private static final Duration LIMIT = Duration.ofDays(1);
 
@@ -93,6 +92,7 @@ public final class FaultMatrix {
                     rows.stream().map(FaultRow::scenario).toList(),
                     List.copyOf(products.values()),
                     runs,
+                    FaultTable.RUNS_OF_FAILING_ROWS,
                     new ResultFile(results).read());
         }
 
@@ -171,8 +171,7 @@ public final class FaultMatrix {
             System.err.println(e.getMessage() + "\n\n" + USAGE);
             return 2;
         }
-        if (!plan.reportOnly()
-                && !(plan.table().missingRuns().isEmpty() && rowsToExtend(plan).isEmpty())) {
+        if (!plan.reportOnly() && !plan.table().missingRuns().isEmpty()) {
             measure(plan, logs, arguments, entryPoint);
         }
         FaultTable table = plan.table();
@@ -199,30 +198,13 @@ public final class FaultMatrix {
         for (Contender product : plan.products().keySet()) {
             FaultJvms.createArchive(product, data);
         }
+        List<RunResult.Id> attempted = plan.table().missingRuns();
         namespaces.run(entryPoint, LIMIT.toSeconds(), wavesCommand(logs, data, arguments));
-        List<String> failing = rowsToExtend(plan);
-        if (!failing.isEmpty()) {
-            System.out.println("Adding runs to the rows with an unexplained loss: " + String.join(", ", failing));
-            List<String> more = withoutRows(arguments);
-            more.addAll(List.of("--runs", String.valueOf(RUNS_OF_FAILING_ROWS)));
-            more.addAll(failing);
-            namespaces.run(entryPoint, LIMIT.toSeconds(), wavesCommand(logs, data, more));
+        List<RunResult.Id> missing = plan.table().missingRuns();
+        if (!missing.isEmpty() && Collections.disjoint(attempted, missing)) {
+            System.out.println("Adding " + missing.size() + " runs to the rows with an unexplained loss");
+            namespaces.run(entryPoint, LIMIT.toSeconds(), wavesCommand(logs, data, arguments));
         }
-    }
-
-    private static List<String> rowsToExtend(Plan plan) throws IOException {
-        return plan.table().failingRowsWithFewerRuns(RUNS_OF_FAILING_ROWS);
-    }
-
-    /** Every option of a measurement has a value. */
-    private static List<String> withoutRows(List<String> arguments) {
-        List<String> options = new ArrayList<>();
-        for (int i = 0; i < arguments.size(); i++) {
-            if (arguments.get(i).startsWith("--")) {
-                options.addAll(arguments.subList(i, i + 2));
-            }
-        }
-        return options;
     }
 
     private static String[] wavesCommand(Path logs, Path data, List<String> arguments) {

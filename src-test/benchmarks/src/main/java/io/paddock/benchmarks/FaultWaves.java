@@ -92,9 +92,10 @@ public final class FaultWaves {
         List<FaultRow> rows = new ArrayList<>(plan.rows());
         rows.sort(Comparator.comparing((FaultRow row) -> !row.scenario().has(Trait.LONG))
                 .thenComparing(row -> row.scenario().has(Trait.CPU_BOUND)));
+        int lastNumber = missing.stream().mapToInt(RunResult.Id::number).max().orElse(0);
         List<List<Run>> groups = new ArrayList<>();
         for (FaultRow row : rows) {
-            for (int number = 1; number <= plan.runs(); number++) {
+            for (int number = 1; number <= lastNumber; number++) {
                 List<Run> group = new ArrayList<>();
                 for (Contender product : plan.products().keySet()) {
                     var id = new RunResult.Id(

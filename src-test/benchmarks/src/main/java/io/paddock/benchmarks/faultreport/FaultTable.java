@@ -15,16 +15,29 @@ public final class FaultTable {
 
     public static final String ZOOKEEPER = "ZooKeeper";
 
+    /**
+     * Chance marks some of the many cells as worse after three runs, so a failing row gets more. With fewer than ten, one outlier among the
+     * added runs would make a real loss equal ({@link Cell}).
+     */
+    public static final int RUNS_OF_FAILING_ROWS = 10;
+
     private final List<Scenario> rows;
     private final List<String> products;
     private final int runsWanted;
+    private final int runsOfFailingRows;
     private final List<RunResult> results;
 
     /** @param products in the order in which a cell shows them; the first that is not ZooKeeper is judged */
-    public FaultTable(List<Scenario> rows, List<String> products, int runsWanted, List<RunResult> results) {
+    public FaultTable(
+            List<Scenario> rows,
+            List<String> products,
+            int runsWanted,
+            int runsOfFailingRows,
+            List<RunResult> results) {
         this.rows = List.copyOf(rows);
         this.products = List.copyOf(products);
         this.runsWanted = runsWanted;
+        this.runsOfFailingRows = runsOfFailingRows;
         this.results = List.copyOf(results);
     }
 
@@ -39,8 +52,9 @@ public final class FaultTable {
     public List<RunResult.Id> missingRuns() {
         List<RunResult.Id> missing = new ArrayList<>();
         for (Scenario row : rows) {
+            int runs = failsInFirstRuns(row) ? Math.max(runsWanted, runsOfFailingRows) : runsWanted;
             for (String product : products) {
-                for (int number = 1; number <= runsWanted; number++) {
+                for (int number = 1; number <= runs; number++) {
                     missing.add(new RunResult.Id(row.name(), product, number));
                 }
             }
@@ -49,14 +63,13 @@ public final class FaultTable {
         return missing;
     }
 
-    /** Returns the names of the rows that fail the matrix with fewer than this many runs of a product. */
-    public List<String> failingRowsWithFewerRuns(int runs) {
-        return cells().filter(Cell::isUnexplainedLoss)
-                .filter(cell ->
-                        cell.zooKeeperRuns().size() < runs || cell.paddockRuns().size() < runs)
-                .map(cell -> cell.row().name())
-                .distinct()
-                .toList();
+    /** Ignores the added runs, so that a row needs all of them even if the first few change its verdict. */
+    private boolean failsInFirstRuns(Scenario row) {
+        List<RunResult> first =
+                results.stream().filter(run -> run.id().number() <= runsWanted).toList();
+        return new FaultTable(List.of(row), products, runsWanted, runsWanted, first)
+                .cells()
+                .anyMatch(Cell::isUnexplainedLoss);
     }
 
     public String markdown() {

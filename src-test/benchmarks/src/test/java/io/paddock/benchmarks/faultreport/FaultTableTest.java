@@ -181,11 +181,26 @@ class FaultTableTest {
         plant(CUT_OFF, Measure.WRITER_WAIT, "5 5 5", "5 5 5");
         plant(CUT_OFF, Measure.READER_WAIT, "1 1 1", "5 5 5");
 
-        FaultTable table = table(PLAIN, CUT_OFF);
+        assertThat(table(3, 4, PLAIN, CUT_OFF).missingRuns())
+                .containsExactly(new RunResult.Id("plain", "ZooKeeper", 4), new RunResult.Id("plain", "Paddock", 4));
+        assertThat(table(3, 3, PLAIN, CUT_OFF).exitCode()).isEqualTo(1);
+    }
 
-        assertThat(table.failingRowsWithFewerRuns(4)).containsExactly("plain");
-        assertThat(table.failingRowsWithFewerRuns(3)).isEmpty();
-        assertThat(table.exitCode()).isEqualTo(1);
+    @Test
+    void aFailingRowPassesOnlyWithAllAddedRuns() throws IOException {
+        plant(PLAIN, Measure.READER_WAIT, "1 1 1 5", "5 5 5 1");
+        assertThat(table(3, 5, PLAIN).exitCode()).isEqualTo(2);
+
+        plant(PLAIN, Measure.READER_WAIT, "1 1 1 5 5", "5 5 5 1 1");
+        assertThat(table(3, 5, PLAIN).exitCode()).isZero();
+    }
+
+    @Test
+    void oneOutlierAmongTheAddedRunsDoesNotHideALoss() throws IOException {
+        int runs = FaultTable.RUNS_OF_FAILING_ROWS;
+        plant(PLAIN, Measure.READER_WAIT, "1 ".repeat(runs - 1) + "6", "5 ".repeat(runs - 1) + "5");
+
+        assertThat(table(3, runs, PLAIN).exitCode()).isEqualTo(1);
     }
 
     @Test
@@ -220,11 +235,15 @@ class FaultTableTest {
     }
 
     private FaultTable table(Scenario... rows) throws IOException {
+        return table(1, 1, rows);
+    }
+
+    private FaultTable table(int runs, int runsOfFailingRows, Scenario... rows) throws IOException {
         ResultFile results = new ResultFile(file());
         for (var run : planted.entrySet()) {
             results.append(new RunResult(run.getKey(), run.getValue()));
         }
-        return new FaultTable(List.of(rows), List.of("ZooKeeper", "Paddock"), 1, results.read());
+        return new FaultTable(List.of(rows), List.of("ZooKeeper", "Paddock"), runs, runsOfFailingRows, results.read());
     }
 
     private Path file() {
