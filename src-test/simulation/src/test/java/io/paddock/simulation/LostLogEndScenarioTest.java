@@ -2,8 +2,11 @@ package io.paddock.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
 import io.paddock.server.storage.SimDisk.Loss;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -51,6 +54,39 @@ class LostLogEndScenarioTest {
             stage.leaderOf(1, 2, 3);
             assertThat(stage.has(stage.peer(2), "/precious")).isTrue();
         }
+    }
+
+    @Test
+    void aVoterThatLostTheEndOfItsLogMayContinueAsAnObserver() {
+        Stage stage = withLostWrite();
+        stage.peer(2).edit(withServer2AsObserver(stage));
+        stage.boot(1, 2);
+        stage.pass(10_000);
+        assertThat(stage.peer(1).serves() || stage.peer(2).serves()).isFalse();
+        stage.boot(3);
+        assertThat(stage.has(stage.leaderOf(1, 3), "/precious")).isTrue();
+    }
+
+    @Test
+    void aVoterStillWithholdsItsLogAfterAStartAsAnObserver() {
+        Stage stage = withLostWrite();
+        stage.peer(2).edit(withServer2AsObserver(stage));
+        stage.boot(1, 2);
+        stage.pass(10_000);
+        stage.peer(2).kill("its file is edited");
+        stage.peer(2).edit(stage.simulation().world().ensemble());
+        stage.boot(2);
+        stage.pass(10_000);
+        assertThat(stage.peer(2).withholds()).isTrue();
+        assertThat(stage.peer(1).serves()).isFalse();
+        stage.boot(3);
+        assertThat(stage.has(stage.leaderOf(1, 2, 3), "/precious")).isTrue();
+    }
+
+    private static Ensemble withServer2AsObserver(Stage stage) {
+        Ensemble all = stage.simulation().world().ensemble();
+        Peer observer = new Peer(2, all.peer(2).addresses(), false, null);
+        return Ensemble.majority(0, List.of(all.peer(1), observer, all.peer(3)));
     }
 
     private static Stage withCopiesOfRunningServers(long... copied) throws IOException {

@@ -488,7 +488,7 @@ final class Witness {
             Party candidate = parties.get(sid);
             // After a recovery, a file may have a list that is not in force. S4 and S9 judge a leader of such a list.
             Quorums deciding = membersChange && !isRecovering ? ((SimPeer) candidate).quorums() : quorums;
-            if (candidate.isBlank() || isGivenUp(candidate.durable()) || committed.isPrefixOf(candidate.durable())) {
+            if (!takesPartInElections(candidate) || committed.isPrefixOf(candidate.durable())) {
                 continue;
             }
             LongPredicate followers = other -> mayVoteFor(parties.get(other), candidate);
@@ -506,7 +506,15 @@ final class Witness {
         boolean newerConfiguration = membersChange
                 && ((SimPeer) voter).ensemble().version()
                         > ((SimPeer) candidate).proposed().version();
-        return !voter.isBlank() && !isGivenUp(voter.durable()) && !isAhead(voter, candidate) && !newerConfiguration;
+        return takesPartInElections(voter) && !isAhead(voter, candidate) && !newerConfiguration;
+    }
+
+    /** A server whose own static list names it as an observer has no vote, even while the other lists name it as a voter (H51). */
+    private boolean takesPartInElections(Party party) {
+        boolean observes = !membersChange
+                && party instanceof SimPeer peer
+                && !peer.ensemble().isVoter(peer.sid());
+        return !observes && !party.isBlank() && !isGivenUp(party.durable());
     }
 
     private static boolean isAhead(Party one, Party other) {
