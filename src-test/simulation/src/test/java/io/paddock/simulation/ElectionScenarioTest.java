@@ -433,6 +433,27 @@ class ElectionScenarioTest {
         stage.await("it gives up", () -> !elected.listens());
     }
 
+    /** H17: looking voters repeat their votes at growing intervals. A repetition must not make the elected leader wait longer. */
+    @Test
+    void aRepeatedVoteForAnotherServerDoesNotRestartTheWait() {
+        Stage stage = new Stage(3, 0, NEVER_TOO_LONG);
+        stage.stranger(1);
+        stage.stranger(2);
+        stage.boot(3);
+        SimPeer elected = stage.peer(3);
+        stage.await("it is elected", elected::listens);
+        long electedMs = stage.nowMs();
+        SimNetwork network = stage.simulation().world().network();
+        for (long pauseMs : new long[] {0, 200, 400}) {
+            stage.pass(pauseMs);
+            for (long sid = 1; sid <= 2; sid++) {
+                network.notify(sid, 3, Notification.of(PeerState.LOOKING, new Vote(2, 7, 1), 9, ""));
+            }
+        }
+        stage.await("it gives up", () -> !elected.listens());
+        assertThat(stage.nowMs() - electedMs).isBetween(1_000L, 1_200L);
+    }
+
     /** H17: one of three is lost without a word, another looks for somebody else. The elected leader cannot get a quorum any more. */
     @Test
     void anElectedLeaderDoesNotWaitForTheDeadWhileOthersLook() {

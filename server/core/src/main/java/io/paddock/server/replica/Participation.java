@@ -156,7 +156,7 @@ public final class Participation {
             HistoryEnd vote = new HistoryEnd(
                     notification.vote().peerEpoch(), notification.vote().zxid());
             role().onLookingHeard(from, vote, election.absent(), nowMs());
-            role().onVoteHeard(from, notification.vote().leader(), nowMs());
+            role().onVoteHeard(from, notification.vote().leader(), election.unreachable(), nowMs());
         }
         failover.onNotification(role(), from, notification, nowMs());
         if (!tryAdoptMembers(from, screened)) {

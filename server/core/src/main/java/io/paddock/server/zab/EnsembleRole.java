@@ -54,7 +54,7 @@ public sealed interface EnsembleRole
     default void onLookingHeard(long sid, HistoryEnd vote, Set<Long> absent, long nowMs) {}
 
     /** For whom the voter of {@link #onLookingHeard} votes. */
-    default void onVoteHeard(long sid, long candidate, long nowMs) {}
+    default void onVoteHeard(long sid, long candidate, Set<Long> unreachable, long nowMs) {}
 
     /** More of the log is on disk. */
     default EnsembleRole onLogSynced(long nowMs, EnsembleEffects effects) {

@@ -323,8 +323,8 @@ public final class Establishing implements EnsembleRole {
     }
 
     @Override
-    public void onVoteHeard(long sid, long candidate, long nowMs) {
-        lookingVoters.onVote(sid, byOracle || candidate == self.sid(), nowMs);
+    public void onVoteHeard(long sid, long candidate, Set<Long> unreachable, long nowMs) {
+        lookingVoters.onVote(sid, byOracle || candidate == self.sid(), unreachable, nowMs);
     }
 
     /** Whether no quorum has connected within {@code initLimit}. */

@@ -33,8 +33,8 @@ public final class LookingVoters {
     private final TreeMap<Long, Long> firstLateVoteMs = new TreeMap<>();
 
     /**
-     * The voters whose last vote was for another candidate, with the time of that vote. They stop sending votes if that candidate is
-     * elected.
+     * The voters whose last vote was for another candidate, with the time at which they turned to it. They stop sending votes if
+     * that candidate is elected, and otherwise repeat them at growing intervals.
      */
     private final TreeMap<Long, Long> votedForOtherMs = new TreeMap<>();
 
@@ -66,11 +66,14 @@ public final class LookingVoters {
         absent.remove(sid);
     }
 
-    public void onVote(long sid, boolean isForElectedLeader, long nowMs) {
+    /** Records the vote of a looking voter. {@code unreachable} has the voters to which this server cannot connect now. */
+    public void onVote(long sid, boolean isForElectedLeader, Set<Long> unreachable, long nowMs) {
         if (isForElectedLeader) {
             votedForOtherMs.remove(sid);
         } else if (quorums.isVoter(sid)) {
-            votedForOtherMs.put(sid, nowMs);
+            votedForOtherMs.putIfAbsent(sid, nowMs);
+            absent.addAll(unreachable);
+            absent.remove(sid);
         }
     }
 

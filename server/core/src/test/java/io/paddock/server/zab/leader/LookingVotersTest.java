@@ -19,21 +19,32 @@ class LookingVotersTest {
     @Test
     void aVoterForAnotherLeaderIsExcludedUnlessItChangesItsVoteOrJoins() {
         for (long sid = 2; sid <= 6; sid++) {
-            lookingVoters.onVote(sid, false, 0);
+            lookingVoters.onVote(sid, false, Set.of(), 0);
         }
         lookingVoters.onTick(LATE - 1);
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
-        lookingVoters.onVote(2, true, LATE - 1);
+        lookingVoters.onVote(2, true, Set.of(), LATE - 1);
         lookingVoters.onCame(3);
         lookingVoters.onTick(LATE);
         assertThat(lookingVoters).hasToString("voters [4, 5] are looking for another leader");
+    }
+
+    @Test
+    void votersForAnotherLeaderAndUnreachableVotersAreExcludedTogether() {
+        lookingVoters.onVote(2, false, Set.of(5L), 0);
+        lookingVoters.onVote(3, false, Set.of(5L), 0);
+        lookingVoters.onTick(LATE - 1);
+        assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
+        lookingVoters.onTick(LATE);
+        assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isTrue();
+        assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1 || sid == 5)).isFalse();
     }
 
     /** To an appointed leader all are absent: there was no election. */
     @Test
     void oneLateVoteExcludesNoOtherVoter() {
         lookingVoters.onLookingHeard(2, Set.of(2L, 3L, 4L, 5L), LATE);
-        lookingVoters.onVote(2, false, LATE);
+        lookingVoters.onVote(2, false, Set.of(), LATE);
         lookingVoters.onTick(2 * LATE);
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
     }
