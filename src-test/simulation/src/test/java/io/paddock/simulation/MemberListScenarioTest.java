@@ -122,7 +122,7 @@ class MemberListScenarioTest {
     @Test
     @Tag("long")
     void anElectedCandidateThatCannotLeadDoesNotStarveTheQuorum() {
-        for (int seed = 0; seed < 100; seed++) {
+        for (int seed = 0; seed < 500; seed++) {
             List<Long> sids = new ArrayList<>(List.of(1L, 2L, 3L, 4L, 5L));
             Collections.shuffle(sids, new Random(seed));
             long outsider = sids.get(0);

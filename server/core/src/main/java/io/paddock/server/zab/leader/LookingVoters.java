@@ -33,13 +33,15 @@ public final class LookingVoters {
     private final TreeMap<Long, Long> firstLateVoteMs = new TreeMap<>();
 
     /**
-     * The voters whose last vote was for another candidate, with the time at which they turned to it. They stop sending votes if
+     * The voters whose last vote was for another candidate, with the time of the first such vote. They stop sending votes if
      * that candidate is elected, and otherwise repeat them at growing intervals.
      */
     private final TreeMap<Long, Long> votedForOtherMs = new TreeMap<>();
 
     private final TreeSet<Long> looking = new TreeSet<>();
     private final TreeSet<Long> absent = new TreeSet<>();
+    /** The voters that the election considered unreachable when the last vote arrived. */
+    private final TreeSet<Long> unreachable = new TreeSet<>();
 
     public LookingVoters(Quorums quorums, long electedMs) {
         this.quorums = quorums;
@@ -66,14 +68,14 @@ public final class LookingVoters {
         absent.remove(sid);
     }
 
-    /** Records the vote of a looking voter. {@code unreachable} has the voters to which this server cannot connect now. */
-    public void onVote(long sid, boolean isForElectedLeader, Set<Long> unreachable, long nowMs) {
+    public void onVote(long sid, boolean isForElectedLeader, Set<Long> nowUnreachable, long nowMs) {
+        unreachable.clear();
+        unreachable.addAll(nowUnreachable);
+        unreachable.remove(sid);
         if (isForElectedLeader) {
             votedForOtherMs.remove(sid);
         } else if (quorums.isVoter(sid)) {
             votedForOtherMs.putIfAbsent(sid, nowMs);
-            absent.addAll(unreachable);
-            absent.remove(sid);
         }
     }
 
@@ -99,22 +101,27 @@ public final class LookingVoters {
         firstLateVoteMs.remove(sid);
         looking.remove(sid);
         absent.remove(sid);
+        unreachable.remove(sid);
     }
 
     /**
-     * True if no quorum remains without the voters that are looking for another leader or are absent.
+     * True if no quorum remains without the voters that are looking for another leader, are absent or are unreachable.
      *
      * @param connected matches the voters that have connected, or need not connect. A voter that keeps looking has left again, although its
      *     connection may still appear open.
      */
     public boolean leaveNoQuorum(LongPredicate connected) {
-        return !looking.isEmpty()
-                && !quorums.isQuorum(sid -> !looking.contains(sid) && (connected.test(sid) || !absent.contains(sid)));
+        LongPredicate stays = sid -> !looking.contains(sid) && (connected.test(sid) || !absent.contains(sid));
+        // The vote of a connected voter may be an old one, and a slow disk may keep that voter silent.
+        LongPredicate mayConnect = sid -> connected.test(sid) || !(looking.contains(sid) || unreachable.contains(sid));
+        return !looking.isEmpty() && !(quorums.isQuorum(stays) && quorums.isQuorum(mayConnect));
     }
 
     @Override
     public String toString() {
-        String others = absent.isEmpty() ? "" : ", and " + absent + " do not respond";
+        Set<Long> silent = new TreeSet<>(absent);
+        silent.addAll(unreachable);
+        String others = silent.isEmpty() ? "" : ", and " + silent + " do not respond";
         return "voters " + looking + " are looking for another leader" + others;
     }
 }

@@ -40,6 +40,22 @@ class LookingVotersTest {
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1 || sid == 5)).isFalse();
     }
 
+    @Test
+    void anUnreachableVoterCountsAgainWhenItVotes() {
+        lookingVoters.onVote(2, false, Set.of(5L), 0);
+        lookingVoters.onVote(3, false, Set.of(5L), 0);
+        lookingVoters.onVote(5, true, Set.of(5L), LATE - 1);
+        lookingVoters.onTick(LATE);
+        assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
+    }
+
+    @Test
+    void anOldVoteOfAConnectedVoterDoesNotEndTheWaitOfABareQuorum() {
+        lookingVoters.onVote(2, false, Set.of(4L, 5L), 0);
+        lookingVoters.onTick(LATE);
+        assertThat(lookingVoters.leaveNoQuorum(sid -> sid <= 3)).isFalse();
+    }
+
     /** To an appointed leader all are absent: there was no election. */
     @Test
     void oneLateVoteExcludesNoOtherVoter() {
