@@ -5,6 +5,9 @@ import static io.paddock.simulation.ClientStage.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.protocol.Ping;
+import io.paddock.server.election.Notification;
+import io.paddock.server.election.PeerState;
+import io.paddock.server.election.Vote;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
@@ -275,6 +278,29 @@ class GrayScenarioTest {
         clients.cutOff(1);
         stage.peer(3).pause(0);
         stage.pass(3_000);
+        stage.mend();
+        clients.network().congest(30);
+        clients.awaitAllServing();
+        clients.requireKept(client);
+    }
+
+    /** Server 2 gives up because the others turn to server 3. It learns only after 3 s that the ensemble works. */
+    @Test
+    void aServerThatWasElectedInVainGetsTimeToJoinTheWinner() {
+        start(3, 0);
+        ClientSession client = clients.pinging(clients.connect(2, 30_000));
+        stage.peer(3).pause(FOREVER_MS);
+        stage.await("server 2 is elected", () -> stage.peer(2).replicaRole() instanceof Establishing);
+        stage.peer(1).kill("test");
+        stage.pass(900);
+        for (long sid : new long[] {1, 3}) {
+            clients.network().notify(sid, 2, Notification.of(PeerState.LOOKING, new Vote(3, 0, 1), 1, ""));
+        }
+        stage.pass(20);
+        clients.cutOff(2);
+        stage.boot(1);
+        stage.peer(3).pause(0);
+        stage.pass(2_300);
         stage.mend();
         clients.network().congest(30);
         clients.awaitAllServing();

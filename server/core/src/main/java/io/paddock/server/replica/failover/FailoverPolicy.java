@@ -61,7 +61,7 @@ public final class FailoverPolicy {
     private long moveClientsAtMs;
     /** The time at which ZooKeeper would have closed the held connections, or slightly later. */
     private long holdEndsMs;
-    /** The leader that this server last followed. Cleared when an attempt to join a different candidate has failed. */
+    /** The leader that this server last followed. Cleared when an attempt to lead, or to join a different candidate, has failed. */
     private long formerLeader = Looking.NOBODY;
     /** Whether a quorum has been electing since this server last served. */
     private boolean sawElection;
@@ -239,6 +239,8 @@ public final class FailoverPolicy {
         }
         if (last instanceof Discovering failed && next instanceof Looking) {
             allowSecondAttempt(failed.leader(), nowMs);
+        } else if (last instanceof Establishing && next instanceof Looking) {
+            allowSecondAttempt(self.sid(), nowMs);
         }
         if (last.serves() || next.serves()) {
             timedOutLeader = Looking.NOBODY;
@@ -260,8 +262,8 @@ public final class FailoverPolicy {
     }
 
     /**
-     * Gives the held clients more time after this server's first failed attempt to join a new leader. The server that it tried to join may
-     * have changed its vote to another candidate. So this server may still be able to reach the real winner.
+     * Gives the held clients more time after this server's first failed attempt to join a new leader, or to become one. The other voters
+     * may have changed their votes to another candidate. So this server may still be able to reach the real winner.
      */
     private void allowSecondAttempt(long candidate, long nowMs) {
         if (formerLeader != Looking.NOBODY && candidate != formerLeader) {
