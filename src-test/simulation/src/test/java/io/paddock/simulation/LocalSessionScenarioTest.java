@@ -116,6 +116,24 @@ class LocalSessionScenarioTest {
         assertThat(stage.has(stage.peer(2), LOCK.path().toString())).isTrue();
     }
 
+    /** The server closes the connection during the upgrade. A stalled event loop submits the next write only after the leader change. */
+    @Test
+    void aLateWriteDoesNotFollowADroppedUpgrade() {
+        stage.simulation().world().workload().useSessionScope(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+        stage.boot(1, 2, 3);
+        assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(3);
+        Probe probe = Probe.at(stage.peer(1), SHORT_TIMEOUT_MS);
+        stage.await("the session is open", probe::isOpen);
+        stage.peer(3).pause(60_000);
+        Probe.Request first = probe.createEphemeral("/first");
+        stage.await("the upgrade is dropped", first::answered);
+        Probe.Request late = probe.create("/late");
+        stage.await("the late write ends", late::answered);
+        assertThat(first.outcome()).isNull();
+        assertThat(late.outcome()).isNull();
+        assertThat(stage.has(stage.peer(1), "/late")).isFalse();
+    }
+
     /** Server 2 becomes the leader. It proposes the first write before the upgrade, when the session is in neither table. */
     @Test
     void aWriteBeforeAnUpgradeSurvivesALeaderChange() {

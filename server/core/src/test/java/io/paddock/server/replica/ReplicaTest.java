@@ -235,13 +235,17 @@ class ReplicaTest {
     void afterAStartASessionBelongsToTheFirstThatComesAndHasItsFullTimeout() {
         Tree tree = new Tree(1);
         tree.addSession(77, 5000);
+        tree.addSession(78, 5000);
         ReplicaBench restarted = new ReplicaBench(tree, ReplicaBench.OPTIONS);
         restarted.pass(4900);
         restarted.sync();
         assertThat(restarted.log).isEmpty();
+        restarted.replica.clients().onResumeSession(connection, 77, 5000);
         restarted.write(ASKER, 77, connection, create("/e", CreateMode.EPHEMERAL));
         assertThat(restarted.sync().answers().get(0).outcome().err()).isZero();
         restarted.pass(1200);
+        assertThat(restarted.sync().closedSessions()).containsExactly(78L);
+        restarted.pass(4900);
         assertThat(restarted.sync().closedSessions()).containsExactly(77L);
         assertThat(restarted.exists("/e")).isFalse();
     }

@@ -69,7 +69,8 @@ public final class PendingRequests {
 
     public void write(WriteRequest request, ClientConnection connection) {
         Attachment attachment = attachments.of(request.sessionId());
-        boolean stale = attachment != null && !attachment.belongsTo(connection);
+        // Without an attachment, the session has ended here, or a hold has dropped the connection's earlier writes.
+        boolean stale = attachment == null || !attachment.belongsTo(connection);
         PendingRequest write = new PendingRequest(submitted++, request, connection, stale ? null : attachment);
         if (stale && request.type() != OpCode.CLOSE_SESSION) {
             drop(write);

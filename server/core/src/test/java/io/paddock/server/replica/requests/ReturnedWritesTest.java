@@ -39,12 +39,15 @@ class ReturnedWritesTest {
             stream,
             ReplicaListener.NONE,
             new SessionClock(time, 300));
-    private final PendingRequests requests = new PendingRequests(new Attachments(stream, time), locals, stream);
+    private final Attachments attachments = new Attachments(stream, time);
+    private final PendingRequests requests = new PendingRequests(attachments, locals, stream);
 
     /** The protocol does not require a client to change its xid. */
     @Test
     void aReturnedWriteWithARepeatedXidDoesNotBlockTheWritesOfOtherSessions() {
         requests.resume(new Serving() {});
+        attachments.attach(MOVED, new ResponseLease(), 10_000);
+        attachments.attach(OTHER, new ResponseLease(), 10_000);
         send(MOVED, new Delete(PATH, -1));
         send(MOVED, new SetData(PATH, new byte[0], -1));
         send(OTHER, new Delete(PATH, -1));
@@ -57,7 +60,9 @@ class ReturnedWritesTest {
     }
 
     private void send(long sessionId, ClientRequest body) {
-        requests.write(new WriteRequest(null, sessionId, XID, body.op(), body, List.of()), new ResponseLease());
+        requests.write(
+                new WriteRequest(null, sessionId, XID, body.op(), body, List.of()),
+                attachments.of(sessionId).connection());
     }
 
     private static LoggedTxn deleteOf(long sessionId, long zxid) {
