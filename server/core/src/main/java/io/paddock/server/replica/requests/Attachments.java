@@ -19,7 +19,7 @@ import java.util.Set;
 
 /**
  * Tracks which connection of this server may use each session, and for how long that session is safe from expiry. The writes of a closed
- * connection can still arrive, so only a connection with a current entry may write.
+ * connection can still arrive, so only a connection with a current entry may write. Any connection may close the session.
  *
  * <p>When a client reconnects, a leader that writes markers commits a {@link SessionMarker}. The marker's zxid is the new connection's
  * token, and the marker <em>fences</em> the older connections, so that they can no longer write. A session is safe from expiry for one
