@@ -194,6 +194,33 @@ class SessionTrustScenarioTest {
         clients = new ClientStage(stage);
     }
 
+    /** A confirmation takes almost a third of the timeout here. The periodic report of activity would make it too late for some clients. */
+    @Test
+    void idleClientsGetTheirResponsesOnALongLine() {
+        startWithDefaultTickTime();
+        clients.network().congest(600);
+        stage.pass(5_000);
+        List<ClientSession> idle = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            ClientSession client = clients.newClient(6_000, ClientSession.ANYBODY);
+            client.connect(stage.peer(1 + i % 3), 0);
+            idle.add(client);
+        }
+        stage.await("all are connected", () -> idle.stream().allMatch(ClientSession::isEstablished));
+        idle.forEach(client -> client.send(new Ping()));
+        List<Long> waitsMs = new ArrayList<>();
+        for (int round = 0; round < 5; round++) {
+            for (ClientSession client : idle) {
+                clients.requireConnected(client);
+                long sentMs = stage.nowMs();
+                client.send(new Ping(), response -> waitsMs.add(stage.nowMs() - sentMs));
+                stage.pass(2_000 / idle.size());
+            }
+        }
+        stage.pass(2_000);
+        assertThat(waitsMs).hasSize(5 * idle.size()).allMatch(ms -> ms < 1_800);
+    }
+
     /** PINGs are then 200 ms apart. */
     private void startWithDefaultTickTime() {
         stage = Stage.of(Members.majority(3, 0), 0, Variant.USUAL, ZabOptions.of(2_000, 10, 5));

@@ -225,8 +225,13 @@ public final class SessionShard {
 
     private String decode(Connection connection, WireInput frame) {
         long activeBeforeMs = connection.lastActiveMs();
+        boolean isFirstSinceReport = !connection.hasUnreportedActivity();
         String problem = decoder.decode(connection, frame);
         reportIfLate(connection, activeBeforeMs);
+        if (isFirstSinceReport && connection.lease().needsConfirmation(clock.nowMs())) {
+            // The connection is muted and then closed unless a leader confirms this activity in time.
+            reportNow(connection);
+        }
         return problem;
     }
 
@@ -242,10 +247,14 @@ public final class SessionShard {
     private void reportIfLate(Connection connection, long activeBeforeMs) {
         if (connection.lastActiveMs() - activeBeforeMs > connection.timeoutMs() / 2) {
             // The next periodic report could be too late for a client that pings as seldom as it may.
-            submissions.addUrgent(
-                    new Submission.Touched(List.of(connection.sessionId()), List.of(connection.lastActiveMs())));
+            reportNow(connection);
             services.sessions().onSilenceEnded(connection, connection.lastActiveMs() - activeBeforeMs);
         }
+    }
+
+    private void reportNow(Connection connection) {
+        submissions.addUrgent(
+                new Submission.Touched(List.of(connection.sessionId()), List.of(connection.lastActiveMs())));
     }
 
     private void onRequest(Request request) {

@@ -33,6 +33,12 @@ public final class ResponseLease implements ClientConnection {
         return nowMs < untilMs || (shared != null && nowMs < shared.connectedUntilMs);
     }
 
+    /** True while the server may be cut off, so that only the confirmation of this client's own activity extends the lease. */
+    public boolean needsConfirmation(long nowMs) {
+        OfServer shared = server;
+        return shared != null && nowMs >= shared.connectedUntilMs;
+    }
+
     void begin(OfServer shared, long firstUntilMs) {
         server = shared;
         untilMs = firstUntilMs;

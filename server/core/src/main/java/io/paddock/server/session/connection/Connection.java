@@ -197,6 +197,10 @@ public final class Connection {
         return active;
     }
 
+    public boolean hasUnreportedActivity() {
+        return activityUnreported;
+    }
+
     public ResponseLease lease() {
         return id;
     }
