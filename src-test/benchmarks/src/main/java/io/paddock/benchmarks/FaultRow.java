@@ -8,6 +8,7 @@ import static io.paddock.benchmarks.faultreport.Scenario.Trait.ISOLATES;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.LONG;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.PAUSES_LEADER;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.PROXIES;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.RAISES_LATENCY;
 
 import io.paddock.benchmarks.faultreport.Scenario;
 import io.paddock.benchmarks.faultreport.Scenario.Trait;
@@ -139,6 +140,7 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     "Delay of 600 ms each way for 20 s",
                     NOTHING,
                     e -> e.delayPackets(600, 20_000),
+                    RAISES_LATENCY,
                     PROXIES,
                     LONG),
             row(

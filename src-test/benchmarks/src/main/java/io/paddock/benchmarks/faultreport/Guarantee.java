@@ -42,7 +42,9 @@ enum Guarantee {
      * connection's deadline. The limit is a third of the idle clients with short sessions at three servers.
      */
     private static double priceOfPause(Cell cell) {
-        return cell.row().has(Trait.PAUSES_LEADER) && cell.measure() == Measure.IDLE_DISCONNECTED ? 4 : 0;
+        boolean confirmationsPause =
+                cell.row().has(Trait.PAUSES_LEADER) || cell.row().has(Trait.RAISES_LATENCY);
+        return confirmationsPause && cell.measure() == Measure.IDLE_DISCONNECTED ? 4 : 0;
     }
 
     /** ZooKeeper's figures give the length of the fault, so a slow recovery of Paddock cannot raise these limits. */

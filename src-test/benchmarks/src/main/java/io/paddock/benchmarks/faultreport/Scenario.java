@@ -22,6 +22,8 @@ public record Scenario(String name, String title, int fsyncMs, int periodSeconds
         ISOLATES,
         /** The leader pauses. When it resumes, it cannot tell at first whether it is cut off. */
         PAUSES_LEADER,
+        /** The latency between the servers rises at once, so that confirmations stop for a moment. */
+        RAISES_LATENCY,
         /** At least one product needs much more than a session timeout to finish the row. */
         LONG,
         /** The outage is so short that its length depends mostly on free CPU time. */

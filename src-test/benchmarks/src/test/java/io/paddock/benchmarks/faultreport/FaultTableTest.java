@@ -86,9 +86,15 @@ class FaultTableTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, G6", "5, unexplained"})
-    void aPauseExplainsTheShortIdleSessionsOfOneServer(String disconnected, String reason) throws IOException {
-        Scenario pause = new Scenario("pause", "Pause", 0, 0, Set.of(Trait.PAUSES_LEADER));
+    @CsvSource({
+        "PAUSES_LEADER, 4, G6",
+        "PAUSES_LEADER, 5, unexplained",
+        "RAISES_LATENCY, 4, G6",
+        "RAISES_LATENCY, 5, unexplained"
+    })
+    void aPauseExplainsTheShortIdleSessionsOfOneServer(Trait cause, String disconnected, String reason)
+            throws IOException {
+        Scenario pause = new Scenario("pause", "Pause", 0, 0, Set.of(cause));
         plant(pause, Measure.IDLE_DISCONNECTED, "0", disconnected);
 
         assertOneLoss(pause, reason);
