@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Ping;
 import io.paddock.server.zab.peer.ZabOptions;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -219,6 +221,21 @@ class SessionTrustScenarioTest {
         }
         stage.pass(2_000);
         assertThat(waitsMs).hasSize(5 * idle.size()).allMatch(ms -> ms < 1_800);
+    }
+
+    @Test
+    void authenticationDoesNotRenewASessionOnALongLine() {
+        startWithDefaultTickTime();
+        ClientSession client = clients.connect(1, 12_000);
+        long connectedMs = stage.nowMs();
+        clients.network().congest(600);
+        for (int second = 1; second <= 7; second++) {
+            stage.pass(1_000);
+            client.send(new Auth(0, "digest", "user:secret".getBytes(StandardCharsets.UTF_8)));
+        }
+        stage.await(
+                "the session expires", () -> !stage.peer(3).tree().sessions().containsKey(client.id()));
+        assertThat(stage.nowMs() - connectedMs).isLessThan(17_000);
     }
 
     /** PINGs are then 200 ms apart. */

@@ -225,9 +225,11 @@ public final class SessionShard {
 
     private String decode(Connection connection, WireInput frame) {
         long activeBeforeMs = connection.lastActiveMs();
-        boolean isFirstSinceReport = !connection.hasUnreportedActivity();
+        boolean hadActivity = connection.hasUnreportedActivity();
         String problem = decoder.decode(connection, frame);
         reportIfLate(connection, activeBeforeMs);
+        // An authentication frame does not count as activity.
+        boolean isFirstSinceReport = !hadActivity && connection.hasUnreportedActivity();
         if (isFirstSinceReport && connection.lease().needsConfirmation(clock.nowMs())) {
             // The connection is muted and then closed unless a leader confirms this activity in time.
             reportNow(connection);
