@@ -2,6 +2,8 @@ package io.paddock.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
@@ -66,6 +68,9 @@ class StandstillTest {
             // A first attempt to lead can exceed this short initLimit.
             String epoch = Files.readString(ensemble.directoryOf(leader).resolve("data/version-2/currentEpoch"));
             ensemble.server(given).stop();
+            try (Client client = Client.open(ensemble.server(leader).connectString())) {
+                client.blocking().create(NewNode.persistent("/only-on-the-others"));
+            }
             for (String file : List.of("currentEpoch", "acceptedEpoch")) {
                 Files.writeString(ensemble.dataOf(given).resolve(file), "99");
             }
@@ -77,7 +82,11 @@ class StandstillTest {
             ensemble.start(LIMIT);
             assertThat(ensemble.directoryOf(given).resolve("data/version-2/quarantine-1"))
                     .isNotEmptyDirectory();
-            assertThat(ensemble.mode(given)).isEqualTo("follower");
+            // The server keeps its promise of epoch 99, so its return causes an election. It has synced and may win.
+            assertThat(ensemble.mode(given)).isIn("follower", "leader");
+            try (Client client = Client.open(ensemble.server(given).connectString())) {
+                assertThat(client.blocking().exists("/only-on-the-others")).isPresent();
+            }
         }
     }
 
