@@ -345,6 +345,8 @@ class MaintenanceTest {
         TestAuthority authority = TestAuthority.in(folder);
         Path keys = authority.keyStore("keys.p12", TestAuthority.localhost("CN=server"));
         Path trust = authority.trustStore("trust.p12");
+        // The session has no server until the script's second JVM has started.
+        Duration sessionTimeout = Duration.ofMinutes(10);
         String stores = """
                 PREFIXkeyStore.location=%s
                 PREFIXkeyStore.password=%s
@@ -355,13 +357,16 @@ class MaintenanceTest {
                 1,
                 stores.replace("PREFIX", "ssl."),
                 stores.replace("PREFIX", "ssl.quorum."),
+                "maxSessionTimeout=" + sessionTimeout.toMillis(),
                 "client.portUnification=true",
                 "admin.forceHttps=true",
                 "admin.needClientAuth=true");
         Tls tls = Tls.trusting(trust, TestAuthority.PASSWORD).showing(keys, TestAuthority.PASSWORD);
         String flags = stores.replace("PREFIX", "-Dzookeeper.ssl.").replace('\n', ' ');
-        try (Client client =
-                Client.builder(servers.get(1).connectString()).tls(tls).open()) {
+        try (Client client = Client.builder(servers.get(1).connectString())
+                .tls(tls)
+                .sessionTimeout(sessionTimeout)
+                .open()) {
             client.blocking().exists("/");
 
             assertThat(script(1, flags, "drain")).isEqualTo("0 The server is drained. Client connections closed: 1");
