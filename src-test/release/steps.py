@@ -179,6 +179,7 @@ STEPS = [
     Step("monitoring-schema", "src-test/monitoring/run schema", ("src-test/monitoring/", "deploy/"), programs=NPM, jdk=None),
     Step("monitoring-live", f"{BUILD} && src-test/monitoring/run live", ("src-test/monitoring/", "deploy/"), packages=("prometheus", "openssl")),
     Step("kazoo", f"{BUILD} && src-test/kazoo/run", ("src-test/kazoo/",), packages=KAZOO),
+    Step("consumers-self-test", "python3 src-test/consumers/test_run.py", ("src-test/consumers/",), jdk=None),
     *(
         Step(f"consumers-jdk{jdk}", "src-test/consumers/run", ("src-test/consumers/", "docs/"), jdk=jdk, nights=nights)
         for jdk, nights in NIGHTS_OF_JDK.items()
