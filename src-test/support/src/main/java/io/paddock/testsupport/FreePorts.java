@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /**
  * Ports of this machine for servers that bind them a moment later, or again after a restart. Not those that the system gives to
@@ -40,19 +41,37 @@ public final class FreePorts {
 
     /** All different, also from those that this process was given of late. */
     public static synchronized List<Integer> some(int count) {
-        Random random = new Random();
         List<Integer> ports = new ArrayList<>();
         while (ports.size() < count) {
-            int port = RANGE_CLAIM.getLocalPort() + random.nextInt(1, RANGE_SIZE);
-            if (!GIVEN.contains(port) && isFree(port)) {
-                ports.add(port);
-                GIVEN.add(port);
+            ports.add(reserve(1));
+        }
+        forgetOldest();
+        return ports;
+    }
+
+    /** Returns the first of {@code count} consecutive ports, for a program that derives its other ports from that one. */
+    public static synchronized int consecutive(int count) {
+        int first = reserve(count);
+        forgetOldest();
+        return first;
+    }
+
+    private static int reserve(int count) {
+        Random random = new Random();
+        while (true) {
+            int first = RANGE_CLAIM.getLocalPort() + random.nextInt(1, RANGE_SIZE - count + 1);
+            List<Integer> ports = IntStream.range(first, first + count).boxed().toList();
+            if (ports.stream().allMatch(port -> !GIVEN.contains(port) && isFree(port))) {
+                GIVEN.addAll(ports);
+                return first;
             }
         }
+    }
+
+    private static void forgetOldest() {
         while (GIVEN.size() > REMEMBERED) {
             GIVEN.remove();
         }
-        return ports;
     }
 
     private static ServerSocket claimRange() {

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /** Runs the commands of docs/start/trial.md. Owned by the test, which closes it. */
 final class Trial implements AutoCloseable {
@@ -25,7 +24,7 @@ final class Trial implements AutoCloseable {
 
     private final Path parent;
     private final Path directory;
-    private final int port = consecutiveFreePorts();
+    private final int port = FreePorts.consecutive(4);
 
     /** Null until the first start. */
     private Process server;
@@ -33,15 +32,6 @@ final class Trial implements AutoCloseable {
     Trial(Path parent) {
         this.parent = parent;
         this.directory = parent.resolve("paddock-trial");
-    }
-
-    private static int consecutiveFreePorts() {
-        while (true) {
-            int first = FreePorts.one();
-            if (IntStream.range(first, first + 4).allMatch(FreePorts::isFree)) {
-                return first;
-            }
-        }
     }
 
     int port() {
