@@ -345,7 +345,7 @@ class MaintenanceTest {
         TestAuthority authority = TestAuthority.in(folder);
         Path keys = authority.keyStore("keys.p12", TestAuthority.localhost("CN=server"));
         Path trust = authority.trustStore("trust.p12");
-        // The session has no server until the script's second JVM has started.
+        // The client cannot reconnect until undrain has run, which can take 30 s on a busy machine.
         Duration sessionTimeout = Duration.ofMinutes(10);
         String stores = """
                 PREFIXkeyStore.location=%s

@@ -82,7 +82,7 @@ class StandstillTest {
             ensemble.start(LIMIT);
             assertThat(ensemble.directoryOf(given).resolve("data/version-2/quarantine-1"))
                     .isNotEmptyDirectory();
-            // The server keeps its promise of epoch 99, so its return causes an election. It has synced and may win.
+            // The server's accepted epoch is still 99, so the leader steps down. The server has synced and may win.
             assertThat(ensemble.mode(given)).isIn("follower", "leader");
             try (Client client = Client.open(ensemble.server(given).connectString())) {
                 assertThat(client.blocking().exists("/only-on-the-others")).isPresent();
