@@ -8,6 +8,7 @@ import io.paddock.testsupport.ClassArchives;
 import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Outcome;
 import io.paddock.testsupport.Program;
 import io.paddock.testsupport.TestEnsemble;
 import io.paddock.testsupport.TreeDump.Znode;
@@ -77,14 +78,52 @@ class RestoredEnsembleTest {
         }
     }
 
-    /** What {@code zkBackup.sh} runs. */
+    @Test
+    void oneServerIsNotRestoredWhileTheOthersServe() throws Exception {
+        Path backups = directory.resolve("backups");
+        try (TestEnsemble ensemble = TestEnsemble.ofThree(directory)) {
+            ensemble.start(LIMIT);
+            long follower = ensemble.leader() == 1 ? 2 : 1;
+            backup(ensemble, follower, "take", backups);
+            ensemble.server(follower).kill();
+            // The servers share one host, so the command finds their client ports only in the member list.
+            Path config = ensemble.directoryOf(follower).resolve("zoo.cfg");
+            for (long sid : ensemble.sids()) {
+                String line = ensemble.memberLine(sid, "participant");
+                Files.writeString(config, Files.readString(config).replaceAll("(?m)^server\\." + sid + "=.*$", line));
+            }
+            List<Path> files = FileTree.files(ensemble.dataOf(follower));
+
+            Outcome refused =
+                    backupCommand(ensemble, follower, "restore", backups).runMerged();
+
+            assertThat(refused.out()).contains("The ensemble still serves", "server " + ensemble.leader());
+            assertThat(refused.exitCode()).isOne();
+            assertThat(FileTree.files(ensemble.dataOf(follower))).isEqualTo(files);
+
+            for (long sid : ensemble.sids()) {
+                ensemble.server(sid).kill();
+            }
+            backup(ensemble, follower, "restore", backups);
+        }
+    }
+
     private void backup(TestEnsemble ensemble, long sid, Object... words) throws Exception {
+        backupCommand(ensemble, sid, words).succeed();
+    }
+
+    /** What {@code zkBackup.sh} runs. */
+    private Program backupCommand(TestEnsemble ensemble, long sid, Object... words) throws Exception {
         Installation paddock = Installation.paddock();
         List<String> options = List.of("-XX:TieredStopAtLevel=1", "-cp", paddock.classPathArgument());
-        Program.java(ClassArchives.ofServer(paddock), options, "io.paddock.server.command.PaddockMain", "backup", words)
+        return Program.java(
+                        ClassArchives.ofServer(paddock),
+                        options,
+                        "io.paddock.server.command.PaddockMain",
+                        "backup",
+                        words)
                 .env("PADDOCK_CONFIG", ensemble.directoryOf(sid).resolve("zoo.cfg"))
-                .within(LIMIT)
-                .succeed();
+                .within(LIMIT);
     }
 
     private static void empty(Path folder) throws IOException {

@@ -93,7 +93,7 @@ public final class BackupCommand implements Subcommand, Aliased {
     CommandSpec spec;
 
     @Override
-    public Exit run(Terminal terminal) throws IOException {
+    public Exit run(Terminal terminal) throws IOException, InterruptedException {
         CommandLine.ParseResult parsed = spec.commandLine().getParseResult().subcommand();
         if (parsed.hasMatchedOption("--zxid") && parsed.hasMatchedOption("--time")) {
             throw new UsageError("--zxid and --time exclude each other.");
@@ -104,6 +104,9 @@ public final class BackupCommand implements Subcommand, Aliased {
         Committed end = call instanceof Take take ? askServer(server.config(), take, terminal) : null;
         if (call instanceof Take && end == null) {
             return Exit.FAILED;
+        }
+        if (call instanceof Restore) {
+            ServingPeers.requireNone(server.config());
         }
         BackupActions actions = new BackupActions(terminal.rawOut(), terminal.rawErr());
         return actions.run(call, directories, end) ? Exit.OK : Exit.FAILED;
