@@ -37,6 +37,32 @@ public final class PrivateFiles {
         return attributes(directory, true);
     }
 
+    /**
+     * Returns the attributes for a server's data file or directory. They deny other users, and leave the group what the umask allows.
+     * Windows has no such group: a directory is private there, and a file inherits the ACL of its directory.
+     */
+    public static FileAttribute<?>[] groupAttributes(Path path, boolean directory) throws IOException {
+        if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return directory ? directoryAttributes(path) : new FileAttribute<?>[0];
+        }
+        return mode(directory ? "rwxrwx---" : "rw-rw----");
+    }
+
+    /**
+     * Gives a new file to the owner of its directory, if this user may do that. After one start as root, the server's usual user could
+     * otherwise not read the files of that run.
+     */
+    public static void giveToOwnerOfDirectory(Path file) {
+        if (Platform.WINDOWS) {
+            return;
+        }
+        try {
+            giveTo(file, Files.getOwner(file.toAbsolutePath().getParent()));
+        } catch (IOException notPermitted) {
+            // Only root can change a file's owner, and some mounts refuse even root.
+        }
+    }
+
     /** Creates a directory with mode 700 unless it exists. Missing parents get the default mode. */
     public static Path createDirectories(Path directory) throws IOException {
         Path parent = directory.toAbsolutePath().getParent();
@@ -72,8 +98,12 @@ public final class PrivateFiles {
         if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return new FileAttribute<?>[0];
         }
+        return mode(directory ? "rwx------" : "rw-------");
+    }
+
+    private static FileAttribute<?>[] mode(String permissions) {
         return new FileAttribute<?>[] {
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(directory ? "rwx------" : "rw-------"))
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
         };
     }
 }

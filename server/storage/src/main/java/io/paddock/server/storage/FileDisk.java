@@ -46,12 +46,13 @@ public final class FileDisk implements Disk {
     private final DirectoryForce directoryForce;
     private final Creation creation;
 
+    /** Returns a disk that creates files which only their owner and their group can read. */
     public FileDisk() {
         this(DurableFiles::syncDirectory);
     }
 
     FileDisk(DirectoryForce directoryForce) {
-        this(directoryForce, FileDisk::createNew);
+        this(directoryForce, FileDisk::createDataFile);
     }
 
     private FileDisk(DirectoryForce directoryForce, Creation creation) {
@@ -130,6 +131,12 @@ public final class FileDisk implements Disk {
     @Override
     public DiskFile create(Path file) throws IOException {
         return new OpenFile(creation.create(file), file, identity(file));
+    }
+
+    private static FileChannel createDataFile(Path file) throws IOException {
+        FileChannel channel = createNew(file, PrivateFiles.groupAttributes(file, false));
+        PrivateFiles.giveToOwnerOfDirectory(file);
+        return channel;
     }
 
     private static FileChannel createNew(Path file, FileAttribute<?>... attributes) throws IOException {

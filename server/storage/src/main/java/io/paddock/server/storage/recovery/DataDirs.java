@@ -1,5 +1,6 @@
 package io.paddock.server.storage.recovery;
 
+import io.paddock.common.PrivateFiles;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.LogFile;
@@ -79,7 +80,10 @@ public record DataDirs(Path snapshots, Path logs) {
                     + " Please create this directory manually.");
         }
         if (!isWritableOrCreatable(directory)) {
-            throw new UnusableDirectory((exists ? "Cannot write to " : "Unable to create ") + what + " " + directory);
+            throw new UnusableDirectory((exists ? "Cannot write to " : "Unable to create ") + what + " " + directory
+                    + ". Set dataDir, and any dataLogDir, to a directory that the user "
+                    + System.getProperty("user.name")
+                    + " can write, or give this directory to that user.");
         }
     }
 
@@ -89,7 +93,11 @@ public record DataDirs(Path snapshots, Path logs) {
         }
         try {
             Path existing = nearestExisting(directory);
-            Files.createDirectories(directory);
+            Path parent = directory.toAbsolutePath().getParent();
+            if (!Files.isDirectory(parent)) {
+                Files.createDirectories(parent);
+            }
+            Files.createDirectories(directory, PrivateFiles.groupAttributes(directory, true));
             for (Path created = directory.toAbsolutePath(); !created.equals(existing); created = created.getParent()) {
                 if (Files.isReadable(created.getParent())) {
                     new FileDisk().forceDirectory(created.getParent());

@@ -49,7 +49,13 @@ class DataDirsTest {
     void aFileInTheWayIsRefused() throws IOException {
         Files.writeString(folder.resolve("data"), "no directory");
         DataDirs directories = DataDirs.of(folder.resolve("data"), folder.resolve("data"));
-        assertRefused(directories, true, "Unable to create data directory " + directories.logs());
+        assertRefused(
+                directories,
+                true,
+                "Unable to create data directory " + directories.logs()
+                        + ". Set dataDir, and any dataLogDir, to a directory that the user "
+                        + System.getProperty("user.name")
+                        + " can write, or give this directory to that user.");
     }
 
     @Test
