@@ -63,10 +63,23 @@ public final class ServerConfigReader {
         return read(settings, problems, text);
     }
 
-    /** The configuration of a server that was given none: port 2181, ticks of 2 s, data in that directory. */
+    /** The configuration of a server that was given none: port 2181 on loopback, ticks of 2 s, data in that directory. */
     public static ConfigResult embedded(Path dataDir, Properties systemProperties) {
-        List<String> keys = List.of(Keys.DATA_DIR.name(), Keys.CLIENT_PORT.name(), Keys.TICK_TIME.name());
-        return withoutFile("embedded default", keys, List.of(dataDir.toString(), "2181", "2000"), systemProperties);
+        return embedded(dataDir, systemProperties, Map.of());
+    }
+
+    /** In the container image, the server listens on all addresses, because a published port does not reach the container's loopback. */
+    public static ConfigResult embedded(Path dataDir, Properties systemProperties, Map<String, String> environment) {
+        String address = environment.getOrDefault("PADDOCK_CONTAINER", "").isEmpty() ? "127.0.0.1" : "0.0.0.0";
+        return withoutFile(
+                "embedded default",
+                List.of(
+                        Keys.DATA_DIR.name(),
+                        Keys.CLIENT_PORT.name(),
+                        Keys.CLIENT_PORT_ADDRESS.name(),
+                        Keys.TICK_TIME.name()),
+                List.of(dataDir.toString(), "2181", address, "2000"),
+                systemProperties);
     }
 
     /**

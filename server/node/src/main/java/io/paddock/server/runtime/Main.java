@@ -126,7 +126,7 @@ public final class Main {
             result = ServerConfigReader.read(Path.of(args[0]), System.getProperties());
         } else if (args.length == 2 && args[0].equals("--embedded")) {
             LOG.info("No configuration file: using the built-in defaults, data in {}", args[1]);
-            result = ServerConfigReader.embedded(Path.of(args[1]), System.getProperties());
+            result = ServerConfigReader.embedded(Path.of(args[1]), System.getProperties(), System.getenv());
         } else if (args.length > 1 && StandaloneArguments.isNumber(args[0])) {
             return runWithoutFile(args); // ZooKeeper's QuorumPeerMain passes these to its standalone server.
         } else {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -431,6 +432,28 @@ class ServerConfigReaderTest {
         assertThat(config.sessions().tickMs()).isEqualTo(2000);
         assertThat(config.storage().dataDir()).isEqualTo(directory);
         assertThat(systemProperties).isEmpty();
+    }
+
+    @Test
+    void theBuiltInDefaultsListenOnLoopbackExceptInTheImage() {
+        ConfigResult host = ServerConfigReader.embedded(directory, systemProperties, Map.of());
+        ConfigResult image =
+                ServerConfigReader.embedded(directory, systemProperties, Map.of("PADDOCK_CONTAINER", "true"));
+
+        assertThat(((ConfigResult.Accepted) host)
+                        .config()
+                        .listen()
+                        .clientAddress()
+                        .getAddress()
+                        .isLoopbackAddress())
+                .isTrue();
+        assertThat(((ConfigResult.Accepted) image)
+                        .config()
+                        .listen()
+                        .clientAddress()
+                        .getAddress()
+                        .isAnyLocalAddress())
+                .isTrue();
     }
 
     private static List<Problem> problems(ConfigResult result, Severity severity) {

@@ -62,7 +62,7 @@ class ReadmeTest {
                 .isEqualTo("""
                 ZooKeeper JMX enabled by default
                 Using config: built-in defaults, because there is no %1$s/conf/zoo.cfg
-                Data is in %1$s/data, clients connect to port 2181. To configure: copy zoo_sample.cfg to zoo.cfg in %1$s/conf and edit it.
+                Data is in %1$s/data, clients connect to 127.0.0.1:2181. To configure: copy zoo_sample.cfg to zoo.cfg in %1$s/conf and edit it.
                 """.formatted(paddock.home()));
         assertThat(FourLetterWord.ask(PORT, "srvr")).contains("Mode: standalone");
         assertThat(paddock.home().resolve("data/version-2")).isNotEmptyDirectory();
