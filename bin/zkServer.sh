@@ -271,8 +271,10 @@ find_command() {
 }
 
 say_where_data_is() {
+  local address=127.0.0.1:2181
   [ -z "$config" ] || return
-  say INFO "Data is in $data_dir, clients connect to port 2181." \
+  [ -z "$PADDOCK_CONTAINER" ] || address="port 2181"
+  say INFO "Data is in $data_dir, clients connect to $address." \
     "To configure: copy zoo_sample.cfg to zoo.cfg in $ZOOCFGDIR and edit it."
 }
 
@@ -313,7 +315,7 @@ start() {
   trap 'rm -f "$report" "$errors"' EXIT
   if ! { true >"$pid_file"; } 2>/dev/null; then
     print_start_result "FAILED TO WRITE PID"
-    echo "$pid_file cannot be written: change the permissions of its folder, or set ZOOPIDFILE." >&2
+    echo "$pid_file cannot be written: change the permissions of its folder, or set ZOOPIDFILE.$(data_dir_advice)" >&2
     exit 1
   fi
   nohup "${command[@]}" "-Dpaddock.start.report=$report" "-Dpaddock.start.errors=$errors" \
@@ -349,12 +351,20 @@ make_data_folders() {
   [ -z "$data_dir$data_log_dir" ] || mkdir -p -m 700 ${data_dir:+"$data_dir"} ${data_log_dir:+"$data_log_dir"}
 }
 
+# Prints a further line for an error message if this user cannot write the data directory.
+data_dir_advice() {
+  [[ -n $data_dir && ! (-d $data_dir && -w $data_dir) ]] || return 0
+  printf '\nThis user cannot write the data directory %s. Create it for this user, or set dataDir in %s to another directory.' \
+    "$data_dir" "${config:-$ZOOCFG}"
+}
+
 # Makes the folders that start writes to; the server makes what is below them.
 make_folders() {
   local problem
   make_data_folders 2>/dev/null # The server reports a dataLogDir that cannot be created.
   if ! problem=$(mkdir -p ${data_dir:+"$data_dir"} "$(dirname "$pid_file")" 2>&1); then
     print_start_result "FAILED TO WRITE PID"
+    problem+=$(data_dir_advice)
   elif ! problem=$(mkdir -p "$ZOO_LOG_DIR" 2>&1); then
     print_start_result "SERVER DID NOT START"
   else

@@ -72,7 +72,15 @@ public final class WindowsServer {
             printResult("already running as process " + running.get().pid() + ".");
             return false;
         }
-        PrivateFiles.createDirectories(server.pidFile().toAbsolutePath().getParent());
+        Path pidDirectory = server.pidFile().toAbsolutePath().getParent();
+        try {
+            PrivateFiles.createDirectories(pidDirectory);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot create " + pidDirectory + " (" + e
+                            + "). Set dataDir, and any ZOOPIDFILE, to a place that this user can write.",
+                    e);
+        }
         Files.createDirectories(logDirectory);
         keepPreviousOutput();
         Path report = Files.createTempFile(logDirectory, "start.", "");

@@ -206,6 +206,21 @@ class ContainerTest extends WithOneServer {
     }
 
     @Test
+    void theUnitNeitherHidesNorEmptiesADataDirectoryInTmp() {
+        assertThat(Installation.repository().resolve("deploy/systemd/paddock.service"))
+                .content()
+                .doesNotContain("\nPrivateTmp=")
+                .contains("\nReadWritePaths=/tmp /var/tmp\n");
+    }
+
+    @Test
+    void theSampleKeepsItsDataInTheStateDirectoryOfTheUnit() {
+        assertThat(Installation.repository().resolve("conf/zoo_sample.cfg"))
+                .content()
+                .contains("\ndataDir=/var/lib/paddock\n");
+    }
+
+    @Test
     void systemdDoesNotRestartAfterAnErrorThatNeedsAnOperator() throws IOException {
         String unit = Files.readString(Installation.repository().resolve("deploy/systemd/paddock.service"));
         assertThat(unit).contains("\nRestartPreventExitStatus=2 3\n", "\nSuccessExitStatus=143\n");

@@ -84,7 +84,7 @@ class FailedStartTest extends WithOneServer {
         Outcome start = start();
         assertThat(start.exitCode()).isEqualTo(1);
         assertThat(start.out()).isEqualTo("Starting zookeeper ... FAILED TO WRITE PID\n");
-        assertThat(start.err()).contains(server.data().toString());
+        assertThat(start.err()).contains(server.data().toString(), "set dataDir in " + file());
     }
 
     @Test
