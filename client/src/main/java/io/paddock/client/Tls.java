@@ -1,5 +1,6 @@
 package io.paddock.client;
 
+import io.paddock.common.FipsMode;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
@@ -45,11 +46,11 @@ public final class Tls {
         return ofPlatform().with("trustStore.location", trustStore.toString()).with("trustStore.password", password);
     }
 
-    /** Returns the settings in ZooKeeper's client properties {@code zookeeper.ssl.*}. */
+    /** Returns the settings in ZooKeeper's client properties {@code zookeeper.ssl.*} and {@code zookeeper.fips-mode}. {@code zookeeper.ssl.client.keyStore.*} takes precedence over {@code zookeeper.ssl.keyStore.*}. */
     public static Tls ofProperties(Properties properties) {
         Map<String, String> values = new HashMap<>();
         for (String name : properties.stringPropertyNames()) {
-            if (name.startsWith(PREFIX)) {
+            if (name.startsWith(PREFIX) || name.equals(FipsMode.PROPERTY)) {
                 values.put(name, properties.getProperty(name));
             }
         }
@@ -58,7 +59,9 @@ public final class Tls {
 
     /** Returns a copy that presents the client certificate in the key store. By default, servers require a client certificate. */
     public Tls showing(Path keyStore, String password) {
-        return with("keyStore.location", keyStore.toString()).with("keyStore.password", password);
+        return with("keyStore.location", keyStore.toString())
+                .with("keyStore.password", password)
+                .with("client.keyStore.location", "");
     }
 
     /** Returns a copy without host name verification. Any holder of a trusted certificate can then pose as a server. */
@@ -74,7 +77,7 @@ public final class Tls {
 
     /** Loads the key store and the trust store. */
     TlsContext context() throws TlsProblem {
-        return TlsContext.load(TlsSettings.read(PREFIX, values::get, false));
+        return TlsContext.load(TlsSettings.read(PREFIX, values::get, false).outgoing());
     }
 
     @Override

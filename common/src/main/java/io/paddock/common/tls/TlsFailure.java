@@ -95,6 +95,13 @@ public final class TlsFailure {
         };
     }
 
+    private static String trustStoreKey(String peer) {
+        return prefix(peer) + "trustStore.location"
+                + (peer.equals("server")
+                        ? ""
+                        : " (for incoming connections, server.trustStore.location takes precedence)");
+    }
+
     /** Returns null if the cause is not a refused certificate. */
     private static Finding ofCertificate(Throwable cause, String peer) {
         String certificate = "the certificate of the " + peer;
@@ -123,7 +130,7 @@ public final class TlsFailure {
         } else if (cause instanceof CertPathBuilderException) {
             return new Finding(
                     certificate + " is signed by a CA that is not in the trust store",
-                    "If you trust that CA, add it to the store of " + prefix + "trustStore.location");
+                    "If you trust that CA, add it to the store of " + trustStoreKey(peer));
         } else if (cause instanceof CertificateException && isAboutNames(message)) {
             return new Finding(
                     certificate + " failed hostname verification: " + message.replaceFirst("\\.$", ""), hostCheck);
@@ -159,7 +166,8 @@ public final class TlsFailure {
             case "bad_certificate", "certificate_required" ->
                 new Finding(
                         other + " requires a client certificate and received none that it accepts" + shown,
-                        "Set " + prefix(peer) + "keyStore.location to a certificate from a CA that it trusts");
+                        "Set " + prefix(peer)
+                                + "keyStore.location to a certificate from a CA that it trusts (client.keyStore.location takes precedence)");
             case "certificate_unknown", "unknown_ca", "certificate_expired", "certificate_revoked" ->
                 new Finding(other + " does not trust our certificate" + shown, TRUST_ADVICE);
             case "handshake_failure", "protocol_version", "insufficient_security" ->
@@ -193,8 +201,8 @@ public final class TlsFailure {
                 || message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
             return new Finding(
                     other + " presented no certificate",
-                    "Give it a certificate from a CA in " + prefix(peer)
-                            + "trustStore.location, or make certificates optional with "
+                    "Give it a certificate from a CA in " + trustStoreKey(peer)
+                            + ", or make certificates optional with "
                             + (peer.equals("client") || peer.equals("peer")
                                     ? prefix(peer) + "clientAuth=want"
                                     : "admin.needClientAuth=false"));

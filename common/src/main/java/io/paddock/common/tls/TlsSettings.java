@@ -1,12 +1,15 @@
 package io.paddock.common.tls;
 
+import io.paddock.common.FipsMode;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The parsed TLS settings under one configuration prefix. The files that they name have not been read or checked yet (operations, section
@@ -15,6 +18,8 @@ import java.util.function.UnaryOperator;
  * @param prefix {@code ssl.} or {@code ssl.quorum.}, optionally preceded by {@code zookeeper.}
  * @param keyStore null to present no certificate
  * @param trustStore null to use the platform's trusted CAs
+ * @param clientKeyStore replaces {@code keyStore} for outgoing connections; null for no replacement
+ * @param serverTrustStore replaces {@code trustStore} for incoming connections; null for no replacement
  * @param protocols the enabled TLS versions; empty for the default
  * @param protocolsKey the key that has set {@code protocols}, with its prefix
  * @param cipherSuites empty for the default
@@ -29,6 +34,8 @@ public record TlsSettings(
         String prefix,
         StoreFile keyStore,
         StoreFile trustStore,
+        StoreFile clientKeyStore,
+        StoreFile serverTrustStore,
         List<String> protocols,
         String protocolsKey,
         List<String> cipherSuites,
@@ -64,12 +71,18 @@ public record TlsSettings(
         };
         boolean checksServerName = flag(prefix, own, "hostnameVerification", true);
         boolean checksClientName = flag(prefix, own, "clientHostnameVerification", amongServers);
-        boolean ocsp = flag(prefix, own, "ocsp", false);
+        // As in ZooKeeper 3.10, the JVM's revocation settings are the defaults.
+        boolean crl = flag(prefix, own, "crl", Boolean.getBoolean("com.sun.net.ssl.checkRevocation"));
+        boolean ocsp = flag(prefix, own, "ocsp", crl && Boolean.parseBoolean(Security.getProperty("ocsp.enable")));
+        boolean fipsMode =
+                FipsMode.isOn(values.apply(prefix.startsWith("zookeeper.") ? FipsMode.PROPERTY : FipsMode.KEY));
         String supplier = own.apply("context.supplier.class");
         return new TlsSettings(
                 prefix,
                 store(prefix + "keyStore.", values),
                 store(prefix + "trustStore.", values),
+                store(prefix + "client.keyStore.", values),
+                store(prefix + "server.trustStore.", values),
                 protocols(own),
                 prefix
                         + (splitList(own.apply("enabledProtocols")).isEmpty()
@@ -80,10 +93,49 @@ public record TlsSettings(
                 clientCertificate(prefix, own.apply("clientAuth")),
                 checksServerName,
                 checksServerName && checksClientName,
-                flag(prefix, own, "allowReverseDnsLookup", amongServers),
-                flag(prefix, own, "crl", false) || ocsp,
+                flag(prefix, own, "allowReverseDnsLookup", amongServers) && !fipsMode,
+                crl || ocsp,
                 ocsp,
                 supplier.isEmpty() ? null : supplier);
+    }
+
+    /** True if incoming and outgoing connections use different stores. */
+    public boolean hasSeparateStores() {
+        return clientKeyStore != null || serverTrustStore != null;
+    }
+
+    /** Returns the settings for a side that only accepts connections. They name no store that this side does not need. */
+    public TlsSettings incoming() {
+        return with(keyStore, serverTrustStore == null ? trustStore : serverTrustStore, clientCertificate);
+    }
+
+    /** Returns the settings for a side that only opens connections. They name no store that this side does not need. */
+    public TlsSettings outgoing() {
+        return with(clientKeyStore == null ? keyStore : clientKeyStore, trustStore, ClientCertificate.NONE);
+    }
+
+    /** True if a client's certificate would be checked against the platform's CAs, which issue certificates to anybody. */
+    public boolean lacksClientAuthorities() {
+        return clientCertificate != ClientCertificate.NONE && supplierClass == null && incoming().trustStore == null;
+    }
+
+    private TlsSettings with(StoreFile keys, StoreFile trust, ClientCertificate certificate) {
+        return new TlsSettings(
+                prefix,
+                keys,
+                trust,
+                null,
+                null,
+                protocols,
+                protocolsKey,
+                cipherSuites,
+                certificate,
+                checksServerName,
+                checksClientName,
+                reverseNames,
+                revocationLists,
+                revocationQuestions,
+                supplierClass);
     }
 
     /** True if verifying a certificate may be slow, because it needs a revocation check or a DNS lookup. */
@@ -93,14 +145,10 @@ public record TlsSettings(
 
     /** Returns the store and password files, which the caller should watch for changes. */
     public List<Path> files() {
-        List<Path> files = new ArrayList<>();
-        if (keyStore != null) {
-            files.addAll(keyStore.files());
-        }
-        if (trustStore != null) {
-            files.addAll(trustStore.files());
-        }
-        return files;
+        return Stream.of(keyStore, trustStore, clientKeyStore, serverTrustStore)
+                .filter(Objects::nonNull)
+                .flatMap(store -> store.files().stream())
+                .toList();
     }
 
     private static List<String> protocols(UnaryOperator<String> own) {

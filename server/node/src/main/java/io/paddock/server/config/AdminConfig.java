@@ -112,17 +112,24 @@ public record AdminConfig(
         String result = forced ? NOT_STARTED : "the AdminServer serves only HTTP";
         try {
             TlsSettings words = TlsSettings.read(
-                    prefix,
-                    name -> name.equals(prefix + "clientAuth")
-                            ? needsCertificate ? "need" : "none"
-                            : settings.text(Key.under(prefix, name.substring(prefix.length()))),
-                    false);
+                            prefix,
+                            name -> name.equals(prefix + "clientAuth")
+                                    ? needsCertificate ? "need" : "none"
+                                    : settings.text(Key.under("", name)),
+                            false)
+                    .incoming();
             if (words.keyStore() == null && words.supplierClass() == null) {
                 settings.warn(
                         forced ? Keys.ADMIN_FORCE_HTTPS : Keys.ADMIN_UNIFICATION,
                         "HTTPS requires a certificate; " + result,
                         prefix + "keyStore.location with the private key and the certificate of this server");
                 return null;
+            }
+            if (words.lacksClientAuthorities()) {
+                throw new TlsProblem(
+                        prefix + "trustStore.location",
+                        "Client certificates are required, but no trust store is set",
+                        "a store with the CA of your operators");
             }
             List<TlsProblem> problems = TlsContext.problems(words);
             problems.forEach(problem -> warn(settings, problem, result));

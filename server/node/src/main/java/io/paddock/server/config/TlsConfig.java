@@ -12,6 +12,7 @@ import io.paddock.server.config.parse.Problem.Kind;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -106,7 +107,16 @@ public record TlsConfig(
         }
         TlsSettings parsed;
         try {
-            parsed = parse(settings, prefix);
+            parsed = parse(settings, prefix, new HashMap<>());
+            if (prefix.equals(TlsKeys.CLIENTS)
+                    && parsed.clientCertificate() == ClientCertificate.WANT
+                    && parsed.lacksClientAuthorities()) {
+                settings.warn(
+                        Key.under(prefix, "clientAuth"),
+                        "No trust store is set, so clients are not asked for certificates",
+                        prefix + "trustStore.location with the CA of your clients");
+                parsed = parse(settings, prefix, new HashMap<>(Map.of(prefix + "clientAuth", "none")));
+            }
         } catch (TlsProblem problem) {
             settings.refuse(place(settings, problem), problem.text(), problem.expected());
             return null;
@@ -132,15 +142,15 @@ public record TlsConfig(
     /**
      * Parses the TLS settings. Replaces each invalid boolean or {@code clientAuth} value and logs a warning. The replacement is never
      * a weaker check than the operator may have intended.
+     *
+     * @param replaced the values that count instead of the configured ones; this method adds to them
      */
-    private static TlsSettings parse(Settings settings, String prefix) throws TlsProblem {
-        Map<String, String> replaced = new HashMap<>();
+    private static TlsSettings parse(Settings settings, String prefix, Map<String, String> replaced) throws TlsProblem {
         while (true) {
             try {
                 return TlsSettings.read(
                         prefix,
-                        name -> replaced.getOrDefault(
-                                name, settings.text(Key.under(prefix, name.substring(prefix.length())))),
+                        name -> replaced.getOrDefault(name, settings.text(Key.under("", name))),
                         prefix.equals(TlsKeys.SERVERS));
             } catch (TlsProblem problem) {
                 Setting at = place(settings, problem);
@@ -173,10 +183,14 @@ public record TlsConfig(
      */
     private static TlsSettings readForReconfiguration(Settings settings) {
         try {
-            TlsSettings parsed = parse(settings, TlsKeys.CLIENTS);
-            boolean complete =
-                    (parsed.keyStore() != null && parsed.trustStore() != null) || parsed.supplierClass() != null;
-            return complete ? TlsContext.load(parsed).settings() : null;
+            TlsSettings parsed = parse(settings, TlsKeys.CLIENTS, new HashMap<>());
+            boolean complete = (parsed.keyStore() != null && parsed.incoming().trustStore() != null)
+                    || parsed.supplierClass() != null;
+            if (!complete) {
+                return null;
+            }
+            TlsContext.load(parsed.incoming());
+            return parsed;
         } catch (TlsProblem problem) {
             settings.warn(place(settings, problem), problem.text(), problem.expected());
             return null;
@@ -184,17 +198,35 @@ public record TlsConfig(
     }
 
     private static void check(Settings settings, TlsSettings parsed) {
-        TlsContext.problems(parsed)
-                .forEach(problem -> settings.warn(
-                        Kind.TLS_UNUSABLE, place(settings, problem), problem.text() + REFUSES_ALL, problem.expected()));
-        if (parsed.prefix().equals(TlsKeys.SERVERS) && parsed.clientCertificate() != ClientCertificate.NEED) {
+        boolean amongServers = parsed.prefix().equals(TlsKeys.SERVERS);
+        List<TlsProblem> problems = TlsContext.problems(amongServers ? parsed : parsed.incoming());
+        problems.forEach(problem -> settings.warn(
+                Kind.TLS_UNUSABLE, place(settings, problem), problem.text() + REFUSES_ALL, problem.expected()));
+        if (amongServers && parsed.clientCertificate() != ClientCertificate.NEED) {
             settings.warn(
                     settings.find(Key.under(TlsKeys.SERVERS, "clientAuth")),
                     "A peer without a certificate can join this ensemble",
                     "need");
         }
-        if (parsed.trustStore() == null && parsed.supplierClass() == null) {
-            String key = parsed.prefix() + "trustStore.location";
+        if (!amongServers && parsed.hasSeparateStores() && problems.isEmpty()) {
+            try {
+                TlsContext.load(parsed.outgoing());
+            } catch (TlsProblem problem) {
+                settings.warn(
+                        place(settings, problem),
+                        problem.text() + "; the console and the doctor cannot query TLS client ports",
+                        problem.expected());
+            }
+        }
+        String key = parsed.prefix() + "trustStore.location";
+        if (!amongServers && parsed.lacksClientAuthorities()) {
+            // ZooKeeper refuses these clients too. The JVM's default CAs would admit anybody.
+            settings.warn(
+                    Kind.TLS_UNUSABLE,
+                    Setting.missing(key, settings.file()),
+                    "Client certificates are required, but no trust store is set" + REFUSES_ALL,
+                    "a store with the CA of your clients, or ssl.clientAuth=none");
+        } else if (amongServers && parsed.trustStore() == null && parsed.supplierClass() == null) {
             settings.warn(
                     Setting.missing(key, settings.file()),
                     "zookeeper." + key

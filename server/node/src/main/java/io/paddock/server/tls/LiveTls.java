@@ -6,6 +6,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.common.tls.FileState;
 import io.paddock.common.tls.PeerCheck;
 import io.paddock.common.tls.TlsContext;
+import io.paddock.common.tls.TlsContext.OwnCertificate;
 import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import java.net.InetSocketAddress;
@@ -15,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -94,8 +96,8 @@ public final class LiveTls {
         queue = new HandshakeQueue(handshakeThreads, threads);
         List<FileState> files = FileState.of(settings.files());
         try {
-            if (settings.keyStore() == null && settings.supplierClass() == null) {
-                unusable = settings.prefix() + "keyStore.location is not set";
+            if (missingKey() != null) {
+                unusable = settings.prefix() + missingKey() + " is not set";
                 LOG.error(
                         "TLS for {}: all TLS connections are refused: {}. Set it and restart the server",
                         peerKind,
@@ -110,14 +112,28 @@ public final class LiveTls {
         }
     }
 
+    /** Returns the key without which no connection is possible, or null. Among servers, the member list restricts the certificates. */
+    private String missingKey() {
+        if (settings.keyStore() == null && settings.supplierClass() == null) {
+            return "keyStore.location";
+        }
+        boolean needsCertificate = settings.clientCertificate() == TlsSettings.ClientCertificate.NEED;
+        return members == null && needsCertificate && settings.lacksClientAuthorities() ? "trustStore.location" : null;
+    }
+
     /** Loads the stores for client connections. */
     public static LiveTls forClients(TlsSettings settings) {
-        return new LiveTls("clients", settings, null, false);
+        return new LiveTls("clients", settings.incoming(), null, false);
     }
 
     /** Like {@link #forClients}, but uses the native engine if it supports the settings. */
     public static LiveTls nativeForClients(TlsSettings settings) {
-        return new LiveTls("clients", settings, null, true);
+        return new LiveTls("clients", settings.incoming(), null, true);
+    }
+
+    /** Loads the stores with which the console connects to the client ports of other servers. */
+    public static LiveTls forConsole(TlsSettings settings) {
+        return new LiveTls("console", settings.outgoing(), null, false);
     }
 
     /** Loads the stores for the AdminServer. */
@@ -220,7 +236,7 @@ public final class LiveTls {
         return handler;
     }
 
-    /** Returns a context for blocking sockets, with the current certificates. Null while the stores cannot be loaded. */
+    /** Returns a context for outgoing blocking sockets, with the current certificates. Null while the stores cannot be loaded. */
     public SSLContext sslContext() {
         return context == null ? null : context.sslContext();
     }
@@ -238,8 +254,8 @@ public final class LiveTls {
         if (context == null) {
             return settings.supplierClass() == null ? Long.valueOf(-1) : null;
         }
-        return context.ownCertificates().stream()
-                .map(LiveTls::left)
+        return context.allOwnCertificates().stream()
+                .map(own -> left(own.certificate()))
                 .min(Comparator.naturalOrder())
                 .map(left -> Math.floorDiv(left.toSeconds(), Duration.ofDays(1).toSeconds()))
                 .orElse(null);
@@ -255,7 +271,7 @@ public final class LiveTls {
      */
     void refresh() {
         List<FileState> now = FileState.of(settings.files());
-        if (now.equals(loaded) || (settings.keyStore() == null && settings.supplierClass() == null)) {
+        if (now.equals(loaded) || missingKey() != null) {
             changed = null;
             lastProblem = null;
         } else if (!now.equals(changed)) {
@@ -271,9 +287,7 @@ public final class LiveTls {
         String problem;
         try {
             TlsContext next = load();
-            problem = context != null && areValid(context) && !areValid(next)
-                    ? "the certificate in " + settings.keyStore().location() + " is not valid today"
-                    : null;
+            problem = context == null ? null : newlyInvalid(next);
             if (problem == null) {
                 use(next);
                 loaded = now;
@@ -301,24 +315,36 @@ public final class LiveTls {
         lastProblem = problem;
     }
 
-    private static boolean areValid(TlsContext context) {
-        try {
-            for (X509Certificate certificate : context.ownCertificates()) {
-                certificate.checkValidity();
+    /** Returns a message if the next context would replace a store's valid certificates with an invalid one, and otherwise null. */
+    private String newlyInvalid(TlsContext next) {
+        List<Path> alreadyInvalid = invalidStores(context);
+        return invalidStores(next).stream()
+                .filter(store -> !alreadyInvalid.contains(store))
+                .map(store -> "the certificate in " + store + " is not valid today")
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static List<Path> invalidStores(TlsContext context) {
+        List<Path> stores = new ArrayList<>();
+        for (OwnCertificate own : context.allOwnCertificates()) {
+            try {
+                own.certificate().checkValidity();
+            } catch (CertificateException tooOldOrTooNew) {
+                stores.add(own.store());
             }
-            return true;
-        } catch (CertificateException tooOldOrTooNew) {
-            return false;
         }
+        return stores;
     }
 
     void warnOfExpiry() {
         if (context == null) {
             return;
         }
-        for (X509Certificate certificate : context.ownCertificates()) {
+        for (OwnCertificate own : context.allOwnCertificates()) {
+            X509Certificate certificate = own.certificate();
             Duration left = left(certificate);
-            Path store = settings.keyStore().location();
+            Path store = own.store();
             if (left.isNegative()) {
                 LOG.error(
                         "TLS for {}: the certificate in {} expired on {}, so peers reject it. Replace the file; it is reloaded without a restart",

@@ -9,6 +9,7 @@ import io.paddock.server.config.parse.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +51,8 @@ class TlsConfigTest {
                 "keyStore.type=DER",
                 "keyStore.location=none.jks",
                 "keyStore.location=none.bin",
-                "trustStore.location=none.pem"
+                "trustStore.location=none.pem",
+                "server.trustStore.location=none.pem"
             })
     void aStoreThatCannotBeLoadedIsNamedWithItsKey(String line) throws IOException {
         assertWarnsOf("ssl." + line, read("ssl.keyStore.location=own.jks", "ssl." + line));
@@ -99,6 +101,16 @@ class TlsConfigTest {
     void theProtocolMayBeSpelledAsJavaAllows(String value, String protocols) throws IOException {
         assertThat(tls(read(WORKING, "ssl.protocol=" + value)).clients().protocols())
                 .containsExactly(protocols.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void fipsModeForbidsReverseDnsLookups(boolean fipsMode, boolean allowed) throws IOException {
+        TlsConfig tls = tls(read(WORKING, "ssl.allowReverseDnsLookup=true", "fips-mode=" + fipsMode));
+        assertThat(tls.clients().reverseNames()).isEqualTo(allowed);
+        Map<String, String> keys = Map.of("fips-mode", String.valueOf(fipsMode));
+        assertThat(TlsSettings.read("ssl.quorum.", keys::get, true).reverseNames())
+                .isEqualTo(allowed);
     }
 
     @Test

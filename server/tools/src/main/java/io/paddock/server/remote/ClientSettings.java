@@ -78,11 +78,12 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
     /** @param checksName false to accept any trusted certificate */
     TlsContext tls(boolean checksName) throws TlsProblem {
         return TlsContext.load(TlsSettings.read(
-                "zookeeper.ssl.",
-                key -> !checksName && key.equals("zookeeper.ssl.hostnameVerification")
-                        ? "false"
-                        : properties.getProperty(key),
-                false));
+                        "zookeeper.ssl.",
+                        key -> !checksName && key.equals("zookeeper.ssl.hostnameVerification")
+                                ? "false"
+                                : properties.getProperty(key),
+                        false)
+                .outgoing());
     }
 
     public Probe probe() throws TlsProblem {

@@ -117,6 +117,27 @@ class TlsEnsembleTest {
         }
     }
 
+    @Test
+    void serversWithACertificateForEachDirectionFormAnEnsemble() throws Exception {
+        TestAuthority clients = TestAuthority.in(directory.resolve("clients"));
+        authority.keyStore("servers.p12", TestAuthority.localhost("CN=servers").addExtendedKeyUsageServerAuth());
+        Path outgoing = clients.keyStore(
+                "outgoing.pem", TestAuthority.localhost("CN=outgoing").addExtendedKeyUsageClientAuth());
+        stores.put("ssl.quorum.client.keyStore.location", outgoing.toString());
+        stores.put(
+                "ssl.quorum.server.trustStore.location",
+                clients.trustStore("ca.pem").toString());
+        try (TestEnsemble ensemble = TestEnsemble.of(
+                directory, installations("paddock paddock"), 0, setup -> encrypt(setup, "true", "false"))) {
+            ensemble.start(LIMIT);
+            Map<String, String> stranger = new HashMap<>(stores);
+            Path wrongCa = authority.keyStore("stranger.pem", TestAuthority.localhost("CN=stranger"));
+            stranger.put("ssl.quorum.client.keyStore.location", wrongCa.toString());
+            int port = electionPort(ensemble);
+            assertThatThrownBy(() -> connect(port, stranger, LIMIT)).isInstanceOf(IOException.class);
+        }
+    }
+
     private static int electionPort(TestEnsemble ensemble) throws IOException {
         String line = ensemble.server(1)
                 .ask("conf")

@@ -38,8 +38,8 @@ public final class TlsKeys {
          */
         KEY_STORE_TYPE("keyStore.type", true),
         /**
-         * File with the trusted CAs. Unset: the JDK's default CAs, so any certificate from a public CA is accepted. The Prometheus port
-         * needs this file if it requires certificates.
+         * File with the trusted CAs. A port that requires client certificates needs a trust store. Unset between servers: the JDK's
+         * default CAs.
          */
         TRUST_STORE_LOCATION("trustStore.location", true),
         /** Password of the trust store. */
@@ -48,6 +48,22 @@ public final class TlsKeys {
         TRUST_STORE_PASSWORD_PATH("trustStore.passwordPath", false),
         /** Like {@code keyStore.type}. */
         TRUST_STORE_TYPE("trustStore.type", true),
+        /** Replaces {@code keyStore.location} for outgoing connections: to other servers, and from the console. */
+        CLIENT_KEY_STORE_LOCATION("client.keyStore.location", false),
+        /** Like {@code keyStore.password}. */
+        CLIENT_KEY_STORE_PASSWORD("client.keyStore.password", false),
+        /** Like {@code keyStore.passwordPath}. */
+        CLIENT_KEY_STORE_PASSWORD_PATH("client.keyStore.passwordPath", false),
+        /** Like {@code keyStore.type}. */
+        CLIENT_KEY_STORE_TYPE("client.keyStore.type", false),
+        /** Replaces {@code trustStore.location} for incoming connections. */
+        SERVER_TRUST_STORE_LOCATION("server.trustStore.location", false),
+        /** Like {@code trustStore.password}. */
+        SERVER_TRUST_STORE_PASSWORD("server.trustStore.password", false),
+        /** Like {@code trustStore.passwordPath}. */
+        SERVER_TRUST_STORE_PASSWORD_PATH("server.trustStore.passwordPath", false),
+        /** Like {@code keyStore.type}. */
+        SERVER_TRUST_STORE_TYPE("server.trustStore.type", false),
         /** The only allowed TLS version, if {@code enabledProtocols} is not set. */
         PROTOCOL("protocol", false),
         /** Allowed TLS versions, separated by commas. */
@@ -55,7 +71,7 @@ public final class TlsKeys {
         /** Allowed cipher suites, separated by commas. Unset: the JDK's. The server refuses all TLS connections if none fits the TLS versions and its key. */
         CIPHERSUITES("ciphersuites", true),
         /**
-         * A {@code Supplier<SSLContext>} class in {@code lib} that replaces both stores. Between servers, this context alone decides which
+         * A {@code Supplier<SSLContext>} class in {@code lib} that replaces all stores. Between servers, this context alone decides which
          * certificates are accepted.
          */
         CONTEXT_SUPPLIER_CLASS("context.supplier.class", false),
@@ -66,11 +82,11 @@ public final class TlsKeys {
          * host in the server list.
          */
         CLIENT_HOSTNAME_VERIFICATION("clientHostnameVerification", false),
-        /** Host name verification also accepts the name from a reverse DNS lookup. */
+        /** Host name verification also accepts the name from a reverse DNS lookup, unless {@code fips-mode=true}. */
         ALLOW_REVERSE_DNS_LOOKUP("allowReverseDnsLookup", false),
-        /** Rejects revoked certificates, using the revocation lists that the certificates name. A certificate is also rejected if its list is unreachable. */
+        /** Rejects revoked certificates, using the revocation lists that the certificates name. A certificate is also rejected if its list is unreachable. {@code -Dcom.sun.net.ssl.checkRevocation=true} changes the default. */
         CRL("crl", false),
-        /** Checks revocation by OCSP first, and then by the lists. */
+        /** Checks revocation by OCSP first, and then by the lists. With {@code crl}, the security property {@code ocsp.enable} is the default. */
         OCSP("ocsp", false),
         /** {@code need} requires a client certificate, {@code want} makes it optional, and {@code none} does not ask for one. */
         CLIENT_AUTH("clientAuth", false);

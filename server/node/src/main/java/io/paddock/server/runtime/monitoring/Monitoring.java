@@ -18,7 +18,6 @@ import io.paddock.server.admin.http.Commands;
 import io.paddock.server.admin.http.Https;
 import io.paddock.server.admin.http.WebPages;
 import io.paddock.server.admin.jmx.ManagedServer;
-import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.clientport.WordPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Metrics;
@@ -86,10 +85,9 @@ public final class Monitoring {
                 () -> clients.secureAddress() == null && config.tls().clientUnification()
                         ? clients.address()
                         : clients.secureAddress());
-        ClientTls clientTls = server.tls().secureClientPort();
         List<WebPages> pages = new ArrayList<>(List.of(health.endpoints()));
         if (config.admin().httpEnabled() && config.admin().consoleEnabled()) {
-            Supplier<SSLContext> tls = clientTls == null ? null : clientTls.tls()::sslContext;
+            Supplier<SSLContext> tls = server.tls().consoleContext();
             Permissions permissions = new ConsolePermissions(
                     access, state, config.access().options().superDigest());
             EnsembleHealth verdicts = new EnsembleHealth(

@@ -17,6 +17,8 @@ import io.paddock.server.tls.LiveTls;
 import io.paddock.server.tls.Renewal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /**
  * The TLS contexts of one server, and the thread that reloads them. Created and closed by the thread that assembles the
@@ -26,6 +28,9 @@ public final class ServerTls implements AutoCloseable {
 
     private final ServerConfig config;
     private final LiveTls clients;
+    /** For the console's connections to other servers; the same object as {@link #clients} unless the directions have separate stores. */
+    private final LiveTls console;
+
     private final LiveTls servers;
     /** Checks that a certificate belongs to a member of the ensemble; null without TLS between servers. */
     private final MemberCertificates members;
@@ -42,6 +47,13 @@ public final class ServerTls implements AutoCloseable {
         clients = config.tls().clients() == null ? null : forClients(config.tls());
         if (clients != null) {
             all.add(clients);
+        }
+        boolean hasConsole = config.admin().httpEnabled() && config.admin().consoleEnabled();
+        if (hasConsole && clients != null && config.tls().clients().hasSeparateStores()) {
+            console = LiveTls.forConsole(config.tls().clients());
+            all.add(console);
+        } else {
+            console = clients;
         }
         TlsSettings settings = config.tls().servers();
         members = settings == null
@@ -113,6 +125,11 @@ public final class ServerTls implements AutoCloseable {
     /** Returns the TLS setup for the secure client port, or null if this server has no stores for clients. */
     public ClientTls secureClientPort() {
         return clients == null ? null : clientTls(false);
+    }
+
+    /** Returns the context with which the console connects to other servers' TLS client ports, or null without stores for clients. */
+    public Supplier<SSLContext> consoleContext() {
+        return console == null ? null : console::sslContext;
     }
 
     /** Returns the TLS setup for {@code clientPort}, or null if it accepts only plaintext. */

@@ -135,7 +135,8 @@ public final class ServerScript {
         // A server that requires a client certificate may just close the connection.
         boolean closed = cause instanceof SocketException && !(cause instanceof ConnectException);
         boolean hasStores = System.getProperty("zookeeper.ssl.trustStore.location") != null
-                && System.getProperty("zookeeper.ssl.keyStore.location") != null;
+                && (System.getProperty("zookeeper.ssl.keyStore.location") != null
+                        || System.getProperty("zookeeper.ssl.client.keyStore.location") != null);
         if (server.config().values().isSecure() && (tlsFailed || closed) && !hasStores) {
             intro.append(TLS_ADVICE);
         }

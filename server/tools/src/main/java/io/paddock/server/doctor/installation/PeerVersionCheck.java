@@ -34,7 +34,9 @@ final class PeerVersionCheck {
         boolean tls = config.listen().clientAddress() == null;
         InetSocketAddress own =
                 tls ? config.listen().secureAddress() : config.listen().clientAddress();
-        TlsContext context = tls ? StoreCheck.load(config.tls().clients()) : null;
+        TlsContext context = tls && config.tls().clients() != null
+                ? StoreCheck.load(config.tls().clients().outgoing())
+                : null;
         if (own == null || own.getPort() == 0 || (tls && context == null) || !PortCheck.isLocal(own.getAddress())) {
             report.skip(Check.VERSION, "all servers", "The configuration has no usable client port.", REMEDY);
             return null;

@@ -1,6 +1,7 @@
 package io.paddock.server.doctor.installation;
 
 import io.paddock.common.tls.TlsContext;
+import io.paddock.common.tls.TlsContext.OwnCertificate;
 import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.config.ServerConfig;
@@ -11,9 +12,9 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.peerport.authentication.MemberCertificates;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Checks the certificates in the server's key stores. The configuration parser has already reported stores that cannot be loaded. */
 final class StoreCheck {
@@ -22,12 +23,14 @@ final class StoreCheck {
 
     static void run(ServerConfig config, Report report) {
         TlsSettings servers = config.tls().servers();
-        for (TlsSettings settings :
-                Arrays.asList(config.tls().clients(), servers, config.admin().tls())) {
-            certificates(settings)
-                    .forEach(certificate -> CertificateExpiry.check(
-                            certificate, settings.keyStore().location(), report));
-        }
+        TlsSettings clients = config.tls().clients();
+        // Loading each direction separately keeps an unusable client.keyStore from hiding the server's certificate.
+        Stream.of(clients, servers, config.admin().tls())
+                .filter(Objects::nonNull)
+                .flatMap(settings -> Stream.of(settings.incoming(), settings.outgoing()))
+                .flatMap(settings -> certificates(settings).stream())
+                .distinct()
+                .forEach(own -> CertificateExpiry.check(own.certificate(), own.store(), report));
         if (servers == null || !servers.checksServerName()) {
             return;
         }
@@ -40,13 +43,13 @@ final class StoreCheck {
                     "Compare the certificate's names with this server's line in the other servers' configuration.");
             return;
         }
-        for (X509Certificate certificate : certificates(servers)) {
+        for (OwnCertificate own : certificates(servers.checksClientName() ? servers : servers.incoming())) {
             try {
-                new MemberCertificates(ensemble, servers.reverseNames()).check(certificate, "");
+                new MemberCertificates(ensemble, servers.reverseNames()).check(own.certificate(), "");
             } catch (CertificateException e) {
                 report.blocker(
                         Check.CERTIFICATE,
-                        servers.keyStore().location(),
+                        own.store(),
                         "Paddock servers would reject this certificate: " + e.getMessage() + ".",
                         "Issue a certificate for the host in this server's server.N line.");
             }
@@ -62,8 +65,8 @@ final class StoreCheck {
         }
     }
 
-    private static List<X509Certificate> certificates(TlsSettings settings) {
+    private static List<OwnCertificate> certificates(TlsSettings settings) {
         TlsContext context = load(settings);
-        return context == null ? List.of() : context.ownCertificates();
+        return context == null ? List.of() : context.allOwnCertificates();
     }
 }

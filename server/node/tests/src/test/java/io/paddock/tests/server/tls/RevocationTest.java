@@ -13,8 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificates that their CA has revoked, in a revocation list that it publishes on this machine. */
 @Tag("long")
@@ -23,10 +24,11 @@ class RevocationTest {
     @TempDir
     private Path folder;
 
-    @Test
-    void aClientWithARevokedCertificateIsRefused() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"zookeeper.ssl.crl", "com.sun.net.ssl.checkRevocation"})
+    void aClientWithARevokedCertificateIsRefused(String property) throws Exception {
         SecureServer setup = SecureServer.below(folder);
-        setup.setup.config("ssl.crl", "true");
+        setup.setup.property(property, "true");
         RevocationServer lists = RevocationServer.getInstance();
         lists.register(setup.authority.bundle());
         CertificateBuilder certificate =
