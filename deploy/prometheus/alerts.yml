@@ -136,6 +136,17 @@ groups:
           summary: An fsync on {{ $labels.instance }} takes {{ $value | printf "%.0f" }} ms on average.
           runbook: docs/runbooks/slow-writes.md
 
+      # Held writes do not complete, so PaddockSlowWrites does not see them.
+      - alert: PaddockAuditLogBlocked
+        expr: >-
+          audit_log_delay_ms > 10000
+          and on (job, namespace, instance) paddock:up
+        labels:
+          severity: critical
+        annotations:
+          summary: A log appender of {{ $labels.instance }} is blocked, so the writes of its clients wait.
+          runbook: docs/runbooks/slow-writes.md
+
       # The leader reports what each follower has not acknowledged, and each other server what it has not applied.
       - alert: PaddockServerLagging
         expr: >-

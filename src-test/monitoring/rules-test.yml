@@ -41,6 +41,8 @@ tests:
       - {series: 'readlatency_count{job="p", instance="ok"}', values: 0+1x70}
       - {series: 'readlatency_sum{job="p", instance="bad"}', values: 0+51x70}
       - {series: 'readlatency_sum{job="p", instance="ok"}', values: 0+49x70}
+      - {series: 'audit_log_delay_ms{job="p", instance="bad"}', values: 10001+0x70}
+      - {series: 'audit_log_delay_ms{job="p", instance="ok"}', values: 10000+0x70}
       - {series: 'fsynctime_count{job="p", instance="bad"}', values: 0+1x70}
       - {series: 'fsynctime_count{job="p", instance="ok"}', values: 0+1x70}
       - {series: 'fsynctime_sum{job="p", instance="bad"}', values: 0+21x70}
@@ -126,6 +128,7 @@ tests:
         eval_time: 4m
         exp_samples:
           - {labels: '{alertname="PaddockDigestMismatch", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockAuditLogBlocked", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockCorruptData", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockSecondEnsemble", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockWatchesRefused", instance="bad"}', value: 1}
@@ -140,6 +143,7 @@ tests:
           - {labels: '{alertname="PaddockServerNotReady", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockRepeatedElections", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockDigestMismatch", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockAuditLogBlocked", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockCorruptData", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockSecondEnsemble", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockSlowWrites", instance="bad"}', value: 1}

@@ -139,6 +139,7 @@ final class SimClientPort implements ServingPeriods.Host {
                 () -> peer.process().space().allowsOnlyDeletes(),
                 () -> peer.process().space().isLogScarce(),
                 ErrorCode.QUOTA_EXCEEDED,
+                /* auditIsBehind= */ () -> false,
                 resumes -> maintenance.drainState().refusesSessions() ? Admission.DRAINED : 0,
                 new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),
                 new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound, traffic),

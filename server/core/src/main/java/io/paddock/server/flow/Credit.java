@@ -10,8 +10,8 @@ import io.paddock.common.protocol.TrackedXid;
  *   <li><em>Paused:</em> too many requests are outstanding, or the connection's {@link WriteWindow} is full.
  *   <li><em>Suspended:</em> the session is opening, authenticating or closing.
  *   <li><em>Waiting for memory:</em> the requests of all connections use too much memory.
- *   <li><em>Blocked:</em> read requests wait for a slow client or for outbound memory. The loop keeps reading from the socket until the
- *       connection is paused.
+ *   <li><em>Blocked:</em> read requests wait for a slow client or for outbound memory, or a write waits for the audit log. The loop keeps
+ *       reading from the socket until the connection is paused.
  * </ul>
  *
  * <p>Owned by the event loop.
@@ -108,6 +108,11 @@ public final class Credit {
 
     public boolean waitsForMemory() {
         return memory.isWaiting();
+    }
+
+    /** Returns true if other connections may be waiting for the memory of this connection's requests. */
+    public boolean delaysOthers() {
+        return memory.delaysOthers();
     }
 
     /** Called when the transport has offered all frames that have arrived. */

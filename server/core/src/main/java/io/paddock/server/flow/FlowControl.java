@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
  * totals, and each connection's {@link Credit} tracks that connection's part.
  *
  * <p>A connection is <em>paused</em> while the loop does not read from it because too many requests are outstanding. It is <em>blocked</em>
- * while its read requests wait for a slow client or for memory. The requests of blocked connections limit only blocked connections.
- * Otherwise one stuck client would limit every other client to a single request at a time.
+ * while its requests wait for a slow client, for memory or for the audit log. The requests of blocked connections limit only blocked
+ * connections. Otherwise one stuck client would limit every other client to a single request at a time.
  *
  * <p>Owned by the event loop.
  */

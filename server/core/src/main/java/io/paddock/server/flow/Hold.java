@@ -28,6 +28,8 @@ public enum Hold {
     EVENT_BACKLOG,
     /** Reads wait for the next iteration, because earlier reads have used up the {@link WorkBudget}. */
     WORK_BUDGET,
+    /** A write waits because the audit log is behind. */
+    AUDIT_LOG,
     /** A write waits for an earlier request of its connection. */
     EARLIER_REQUEST,
     /** Writes wait briefly, so that they are committed in one batch with the writes of other clients. */

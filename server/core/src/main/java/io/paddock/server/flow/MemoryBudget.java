@@ -211,7 +211,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return Math.min(1024 * MIB, Math.min(heapBytes / 8, (heapBytes - treeBytes) / 4));
     }
 
-    /** The limit on the audit and debug lines that wait for one log appender. At the limit the server waits briefly, and then drops lines. */
+    /** The size of the queue of one log appender. At this size the server holds audited writes, and drops debug lines. */
     public long logQueueBytes() {
         return Math.min(16 * MIB, heapBytes / 128);
     }

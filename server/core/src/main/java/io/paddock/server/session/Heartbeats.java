@@ -5,6 +5,7 @@ import io.paddock.server.flow.FlowControl;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.pipeline.AuditHold;
 import io.paddock.server.session.pipeline.ReadyQueue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,13 +22,15 @@ final class Heartbeats {
     private final ShardClock clock;
     private final FlowControl flow;
     private final ReadyQueue ready;
+    private final AuditHold auditHold;
     private List<Long> sessionIds = new ArrayList<>();
     private List<Long> activeMs = new ArrayList<>();
 
-    Heartbeats(ShardClock clock, FlowControl flow, ReadyQueue ready) {
+    Heartbeats(ShardClock clock, FlowControl flow, ReadyQueue ready, AuditHold auditHold) {
         this.clock = clock;
         this.flow = flow;
         this.ready = ready;
+        this.auditHold = auditHold;
     }
 
     /** Records the connection's activity for the next report. */
@@ -43,7 +46,10 @@ final class Heartbeats {
         long nowMs = clock.nowMs();
         for (Connection connection : connections) {
             // The client's pings may be queued after requests that the server is not reading yet.
-            if (connection.credit().checkProgress() || flow.isStopped() || waitsForThisServer(connection)) {
+            if (connection.credit().checkProgress()
+                    || flow.isStopped()
+                    || auditHold.holds(connection)
+                    || waitsForThisServer(connection)) {
                 connection.presumeActive(nowMs);
             }
             collect(connection);

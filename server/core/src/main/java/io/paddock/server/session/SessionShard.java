@@ -35,6 +35,7 @@ import io.paddock.server.session.notify.RestoreAudit;
 import io.paddock.server.session.notify.WatchDelivery;
 import io.paddock.server.session.notify.WatchRequests;
 import io.paddock.server.session.pipeline.AnswerAudit;
+import io.paddock.server.session.pipeline.AuditHold;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.DeferredReads;
 import io.paddock.server.session.pipeline.EagerAclCheck;
@@ -72,8 +73,8 @@ import java.util.function.BooleanSupplier;
  */
 public final class SessionShard {
 
-    /** Nothing signals that outbound memory is free again, so reads that wait for it are retried at this interval. */
-    private static final long MEMORY_RETRY_NANOS = 2_000_000;
+    /** Nothing signals that outbound memory is free again, or that the audit log has caught up. So the loop checks at this interval. */
+    private static final long RETRY_NANOS = 2_000_000;
 
     /** At the end of a term, the next term waits at most about this long for slow watchers. */
     static final long FINISH_MS = 200;
@@ -93,6 +94,7 @@ public final class SessionShard {
     private final WatchRequests watchRequests;
     private final StreamCursor cursor;
     private final ReadyQueue ready;
+    private final AuditHold auditHold;
     private final Submissions submissions;
     private final RequestOrder order;
     private final RequestThrottle throttle;
@@ -153,6 +155,7 @@ public final class SessionShard {
                 options.spaceError());
         cursor = new StreamCursor(term.start(), term.gate(), clock, events);
         ready = new ReadyQueue(flow);
+        auditHold = new AuditHold(options.auditIsBehind(), clock, flow, ready);
         submissions = new Submissions(term.replica(), flow, clock, wakeFilter, lookup, options.batchesWrites());
         FullDiskConnects connects = new FullDiskConnects();
         RequestOrder.Parts parts = new RequestOrder.Parts(
@@ -174,13 +177,14 @@ public final class SessionShard {
                         term.start().results()),
                 options.eagerAclCheck() ? new EagerAclCheck(tree, services.acls()) : null,
                 new FullDiskWrites(options.deletesOnly(), options.logIsScarce(), connects, tree, services.acls()),
+                auditHold,
                 options.spaceError());
         order = new RequestOrder(parts, flow, work, listener, options.localSessions(), this::close);
         throttle = new RequestThrottle(options.throttle(), flow, outbox, listener, order::onAdmitted);
         decoder = new RequestDecoder(
                 services.authenticator(), options.mode(), options.keeper(), clock, listener, this::onRequest);
         handshakes = new Handshakes(tree, options, outbox, submissions, wakeFilter, connects, services);
-        heartbeats = new Heartbeats(clock, flow, ready);
+        heartbeats = new Heartbeats(clock, flow, ready, auditHold);
         scheduler =
                 new Scheduler(term.gate(), cursor, new StreamListener(), ready, order, handshakes, work, wakeFilter);
     }
@@ -377,6 +381,7 @@ public final class SessionShard {
     public void amidBurst() {
         boolean wasOverloaded = overloaded;
         muted.poll(this::onUnmuted, this::close);
+        auditHold.poll();
         do {
             if (throttle.queued() > 0) {
                 throttle.admit(clock.nanos());
@@ -421,7 +426,9 @@ public final class SessionShard {
         if (ofWrites != 0) {
             return ofWrites;
         }
-        return ready.anyWaitsForMemory() ? (clock.nanos() + MEMORY_RETRY_NANOS) | 1 : muted.deadlineNanos();
+        return ready.anyWaitsForMemory() || auditHold.holdsAny()
+                ? (clock.nanos() + RETRY_NANOS) | 1
+                : muted.deadlineNanos();
     }
 
     /** The deadline has passed, and the loop has polled its sockets. */
@@ -439,9 +446,11 @@ public final class SessionShard {
         services.sessions().onHeartbeatsReported();
         List<Connection> excluded = policy.excluded(connections);
         excluded.forEach(this::close);
+        List<Connection> overdue = auditHold.overdue();
+        overdue.forEach(connection -> close(connection, DisconnectCause.OVERLOAD));
         boolean mayRelease = eventPolicy.hasBacklogs();
         eventPolicy.releaseAll().forEach(this::close);
-        if (clientState.onTick() || !excluded.isEmpty() || mayRelease) {
+        if (clientState.onTick() || !excluded.isEmpty() || !overdue.isEmpty() || mayRelease) {
             flush();
         }
     }

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
  * @param deletesOnly whether the ensemble's disks allow only deletes; the shard then refuses other writes without a transaction
  * @param logIsScarce whether the deletes also need all the remaining space; the shard then limits connects and failing deletes
  * @param spaceError what refused writes fail with
+ * @param auditIsBehind whether new writes must wait for the audit log
  */
 public record ShardOptions(
         int sessionTimeoutMsMin,
@@ -29,6 +30,7 @@ public record ShardOptions(
         BooleanSupplier deletesOnly,
         BooleanSupplier logIsScarce,
         ErrorCode spaceError,
+        BooleanSupplier auditIsBehind,
         Admission admission,
         RequestThrottleOptions throttle,
         FlowLimits flow,

@@ -41,6 +41,7 @@ public final class ShardSettings {
     private SessionPasswords passwords = SessionPasswords.WITHOUT_SECRET;
     private PolicyGuard policy;
     private BooleanSupplier deletesOnly = () -> false;
+    private BooleanSupplier auditIsBehind = () -> false;
     private ErrorCode spaceError = ErrorCode.QUOTA_EXCEEDED;
     private Admission admission = resumes -> 0;
     private RequestThrottleOptions throttle = new RequestThrottleOptions(0, true, false, true, 0);
@@ -99,6 +100,11 @@ public final class ShardSettings {
 
     public ShardSettings eagerAclCheck(boolean value) {
         eagerAclCheck = value;
+        return this;
+    }
+
+    public ShardSettings auditIsBehind(BooleanSupplier value) {
+        auditIsBehind = value;
         return this;
     }
 
@@ -217,6 +223,7 @@ public final class ShardSettings {
                 deletesOnly,
                 /* logIsScarce= */ deletesOnly,
                 spaceError,
+                auditIsBehind,
                 admission,
                 throttle,
                 new FlowLimits(outstandingMax, spareRequests, largeRequests, outbound, memory),

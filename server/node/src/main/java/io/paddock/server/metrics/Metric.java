@@ -425,6 +425,8 @@ public enum Metric {
     HOLDS_FOR_EVENT_BACKLOG(Kind.COUNTER),
     /** Times that reads waited for the next iteration because earlier reads had used up the work budget. Paddock only. */
     HOLDS_FOR_WORK_BUDGET(Kind.COUNTER),
+    /** Times that a connection's writes waited for a <a href="docs/operations/configuration.md#blocked-appenders">blocked audit log</a>. Paddock only. */
+    HOLDS_FOR_AUDIT_LOG(Kind.COUNTER),
     /** Times that a write could not be submitted because of an earlier request of its connection. One write can count several times. Paddock only. */
     HOLDS_FOR_EARLIER_REQUEST(Kind.COUNTER),
     /** Batches that waited for the writes of other clients. Always 0 on a standalone server. Paddock only. */
@@ -513,8 +515,10 @@ public enum Metric {
      * <a href="docs/operations/configuration.md#blocked-appenders">appender was blocked</a>. Paddock only.
      */
     DROPPED_LOG_LINES(Kind.GAUGE),
-    /** Like {@code dropped_log_lines}, for audit lines. Paddock only. */
+    /** Like {@code dropped_log_lines}, for the audit lines of ephemeral znodes whose session has ended. Paddock only. */
     DROPPED_AUDIT_LINES(Kind.GAUGE),
+    /** How far the slowest appender of the audit log is behind. From 100 ms on, this server holds its clients' writes. Paddock only. */
+    AUDIT_LOG_DELAY_MS(Kind.GAUGE),
 
     // ### Metrics that are always 0
     // Paddock exports these names so that existing dashboards load, but it does not measure them. Do not alert on them.

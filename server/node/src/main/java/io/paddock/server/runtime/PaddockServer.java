@@ -99,6 +99,7 @@ public final class PaddockServer {
                 || config.metrics().hasMetricsPort());
         this.failureCounters = metrics.newCounters();
         this.audit = new AuditLog(config.audit().enabled());
+        metrics.gauge(Metric.AUDIT_LOG_DELAY_MS, audit::delayMs);
         metrics.gauge(Metric.UPTIME, this::uptimeMs);
         this.health = new ServerHealth(config.metrics(), metrics);
         this.healthPorts = new HealthPorts(config, health);
@@ -152,7 +153,18 @@ public final class PaddockServer {
         journal = new SessionJournal(config, machine, replicaThread, tickIntervalMs, metrics);
         journal.start();
         clients = new ClientService(
-                config, memory, access, policy, tls, replicaThread, treeLock, journal, metrics, machine, this::fail);
+                config,
+                memory,
+                access,
+                policy,
+                tls,
+                replicaThread,
+                treeLock,
+                journal,
+                audit::isBehind,
+                metrics,
+                machine,
+                this::fail);
         parts = new ServerParts(
                 config, memory, machine, tls, replicaThread, peerLoop, database, clients, journal, metrics, this::fail);
         LargestSubtrees subtrees = new LargestSubtrees(replicaThread, memory);

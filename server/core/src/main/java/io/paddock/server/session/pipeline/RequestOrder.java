@@ -56,6 +56,7 @@ public final class RequestOrder {
             Responder responder,
             EagerAclCheck eagerAcls,
             FullDiskWrites fullDisk,
+            AuditHold auditHold,
             ErrorCode spaceError) {}
 
     /**
@@ -74,6 +75,7 @@ public final class RequestOrder {
     private final Responder responder;
     private final EagerAclCheck eagerAcls;
     private final FullDiskWrites fullDisk;
+    private final AuditHold auditHold;
     private final ErrorCode spaceError;
     private final FlowControl flow;
     private final WorkBudget work;
@@ -100,6 +102,7 @@ public final class RequestOrder {
         this.responder = parts.responder;
         this.eagerAcls = parts.eagerAcls;
         this.fullDisk = parts.fullDisk;
+        this.auditHold = parts.auditHold;
         this.spaceError = parts.spaceError;
         this.flow = flow;
         this.work = work;
@@ -129,7 +132,8 @@ public final class RequestOrder {
      */
     public void onAdmitted(Request request) {
         Connection connection = request.connection();
-        if (connection.isDisconnected() && (isLargeDelete(request) || isForbiddenClose(request))) {
+        if (connection.isDisconnected()
+                && (isLargeDelete(request) || isForbiddenClose(request) || auditHold.appliesTo(request))) {
             connection.requests().markBroken();
         } else if (connection.isDisconnected()) {
             connection.credit().addRequestBytes(request.heapBytes());
@@ -145,8 +149,8 @@ public final class RequestOrder {
         RequestQueue queue = connection.requests();
         while (queue.hasWaitingWrite()) {
             Request next = queue.firstWaiting();
-            if (queue.firstInFlight() != null && isLargeDelete(next)) {
-                return; // The delete is dropped with the connection, and so are the writes after it.
+            if ((queue.firstInFlight() != null && isLargeDelete(next)) || auditHold.appliesTo(next)) {
+                return; // The write is dropped with the connection, and so are the writes after it.
             } else if (isForbiddenClose(next)) {
                 return; // The session expires instead.
             } else if (next.isWrite() && fullDisk.excludes(next)) {
@@ -168,6 +172,7 @@ public final class RequestOrder {
     public void onDisconnected(Connection connection) {
         submissions.onDisconnected(connection);
         ready.onDisconnected(connection);
+        auditHold.onDisconnected(connection);
         connection.requests().clear(deferredReads::release);
     }
 
@@ -237,6 +242,9 @@ public final class RequestOrder {
             return tryCheckClose(next, holdsLock);
         } else if (next.isWrite() && lacksDiskSpace(next, due != null && holdsLock)) {
             return tryRefuse(next.connection(), due != null, holdsLock);
+        } else if (auditHold.appliesTo(next)) {
+            auditHold.hold(next.connection());
+            return false;
         } else if (next.isWrite() && maySubmit(next, queue)) {
             submissions.addWrite(next, queue.submitFirstWaiting());
             return true;

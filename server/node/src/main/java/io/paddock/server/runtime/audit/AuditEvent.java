@@ -20,7 +20,21 @@ record AuditEvent(
         String acl,
         AuditLog.Result result) {
 
+    static final String SESSION_END = "ephemeralZNodeDeletionOnSessionCloseOrExpire";
+
     private static final int USUAL_CHARS = 192;
+
+    /** The heap usage of an event without its variable texts. */
+    private static final long FIXED_BYTES = 128;
+
+    boolean isSessionEnd() {
+        return operation.equals(SESSION_END);
+    }
+
+    /** Estimates the heap that the event keeps in use. Events share the texts that are not counted. */
+    long heapBytes() {
+        return FIXED_BYTES + (node == null ? 0 : node.length()) + (acl == null ? 0 : acl.length());
+    }
 
     String line() {
         StringBuilder line = new StringBuilder(USUAL_CHARS);

@@ -52,9 +52,21 @@ public final class AuditLog {
     }
 
     void writeAll(List<AuditEvent> events) {
-        if (batches == null || !batches.tryWrite(events)) {
+        if (batches == null) {
             events.forEach(AuditLog::write);
+        } else {
+            batches.write(events);
         }
+    }
+
+    /** Returns true if new writes must wait for an appender. May log a warning, so do not call this under the tree lock. */
+    public boolean isBehind() {
+        return batches != null && batches.isBehind();
+    }
+
+    /** Returns how far the slowest appender is behind. */
+    public long delayMs() {
+        return batches == null ? 0 : batches.delayMs();
     }
 
     private static void write(AuditEvent event) {

@@ -13,6 +13,7 @@ import io.paddock.common.protocol.SetAcl;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteRequest;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -20,7 +21,7 @@ import java.util.function.Function;
 
 /**
  * Turns the clients' writes into audit events (server semantics, section 15). The events are collected under the tree lock, where
- * logging is not allowed. They are written before the client event loops are woken to send the responses.
+ * logging is not allowed. They are written or queued before the client event loops are woken to send the responses.
  *
  * <p>Owned by the replica thread.
  */
@@ -36,6 +37,9 @@ public final class AuditTrail {
     private final Function<AuthId, String> userName;
     private final Set<String> customSchemes;
     private final List<AuditEvent> pending = new ArrayList<>();
+
+    /** The pending events of one connection share their user text. Otherwise a client with many identities could fill the heap. */
+    private final IdentityHashMap<List<AuthId>, String> pendingUsers = new IdentityHashMap<>();
 
     public AuditTrail(AuditLog log, Function<AuthId, String> userName, Set<String> customSchemes) {
         this.log = log;
@@ -60,7 +64,7 @@ public final class AuditTrail {
                     sessionId,
                     log.serverUser(),
                     null,
-                    "ephemeralZNodeDeletionOnSessionCloseOrExpire",
+                    AuditEvent.SESSION_END,
                     path.toString(),
                     null,
                     null,
@@ -73,6 +77,7 @@ public final class AuditTrail {
         if (!pending.isEmpty()) {
             log.writeAll(pending);
             pending.clear();
+            pendingUsers.clear();
         }
     }
 
@@ -104,8 +109,9 @@ public final class AuditTrail {
 
     private AuditEvent event(
             WriteRequest request, OpCode operation, String node, String nodeType, String acl, AuditLog.Result result) {
+        String users = pendingUsers.computeIfAbsent(request.identities(), this::users);
         return new AuditEvent(
-                request.sessionId(), users(request), ip(request), operation.auditName(), node, nodeType, acl, result);
+                request.sessionId(), users, ip(request), operation.auditName(), node, nodeType, acl, result);
     }
 
     /** Returns the path to log, or null if the request has no path or could not be parsed. */
@@ -167,9 +173,8 @@ public final class AuditTrail {
     }
 
     /** Returns the names of the client's identities, newest first. The address comes last, because it is the least informative. */
-    private String users(WriteRequest request) {
+    private String users(List<AuthId> identities) {
         StringBuilder users = new StringBuilder();
-        List<AuthId> identities = request.identities();
         for (int i = identities.size() - 1; i >= 0; i--) {
             String name = userName.apply(identities.get(i));
             if (name != null && !name.isEmpty()) {

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.classic.spi.TurboFilterList;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.FileAppender;
@@ -15,7 +16,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -30,11 +30,17 @@ final class LogbackBatches {
     /** The maximum number of events that are held in memory as formatted lines. */
     private static final int EVENTS_MAX = 256;
 
+    /** The estimated heap usage of a queued batch without its events. */
+    private static final int BATCH_BYTES = 256;
+
     private final Logger logger;
     private final StackTraceElement[] caller;
 
     /** The logger and its ancestors. They can be cached, because Logback never discards a logger. */
     private final List<Logger> loggerChain = new ArrayList<>();
+
+    /** The queues that got the latest events. A reload of the configuration replaces the queues. */
+    private volatile List<QueuedAppender> queues = List.of();
 
     /** @param caller the source location that each line reports */
     LogbackBatches(org.slf4j.Logger logger, StackTraceElement caller) {
@@ -58,46 +64,109 @@ final class LogbackBatches {
         }
     }
 
-    /** Returns false, and writes nothing, if turbo filters are configured, because they must see each logging call. */
-    boolean tryWrite(List<AuditEvent> events) {
-        if (!logger.getLoggerContext().getTurboFilterList().isEmpty()) {
-            return false;
+    void write(List<AuditEvent> events) {
+        List<Appender<ILoggingEvent>> appenders = appenders();
+        List<QueuedAppender> used = new ArrayList<>();
+        for (Appender<ILoggingEvent> appender : appenders) {
+            if (appender instanceof QueuedAppender queue) {
+                used.add(queue);
+            }
         }
-        for (int from = 0; from < events.size(); from += EVENTS_MAX) {
-            append(enabled(events.subList(from, Math.min(events.size(), from + EVENTS_MAX))));
-        }
-        return true;
-    }
-
-    private List<ILoggingEvent> enabled(List<AuditEvent> events) {
-        List<ILoggingEvent> enabled = new ArrayList<>(events.size());
+        queues = used;
+        List<AuditEvent> batch = new ArrayList<>();
         for (AuditEvent event : events) {
-            Level level = event.result() == AuditLog.Result.FAILURE ? Level.ERROR : Level.INFO;
-            if (logger.isEnabledFor(level)) {
-                LoggingEvent logged =
-                        new LoggingEvent(Logger.FQCN, logger, level, "{}", null, new Object[] {event.line()});
-                logged.setCallerData(caller);
-                enabled.add(logged);
+            // A queue may drop the lines of ended sessions, so they never share a batch with other lines.
+            if (batch.size() == EVENTS_MAX
+                    || (!batch.isEmpty() && batch.get(0).isSessionEnd() != event.isSessionEnd())) {
+                append(List.copyOf(batch), appenders);
+                batch.clear();
+            }
+            if (isEnabled(event)) {
+                batch.add(event);
             }
         }
-        return enabled;
+        if (!batch.isEmpty()) {
+            append(batch, appenders);
+        }
     }
 
-    private void append(List<ILoggingEvent> events) {
-        for (Logger next : loggerChain) {
-            for (Iterator<Appender<ILoggingEvent>> appenders = next.iteratorForAppenders(); appenders.hasNext(); ) {
-                append(events, appenders.next());
-            }
-            if (!next.isAdditive()) {
-                return;
+    boolean isBehind() {
+        for (QueuedAppender queue : queues) {
+            if (queue.isAuditBehind()) {
+                return true;
             }
         }
+        return false;
+    }
+
+    long delayMs() {
+        return queues.stream().mapToLong(QueuedAppender::auditDelayMs).max().orElse(0);
+    }
+
+    private List<Appender<ILoggingEvent>> appenders() {
+        List<Appender<ILoggingEvent>> appenders = new ArrayList<>();
+        for (Logger next : loggerChain) {
+            next.iteratorForAppenders().forEachRemaining(appenders::add);
+            if (!next.isAdditive()) {
+                break;
+            }
+        }
+        return appenders;
+    }
+
+    /** As in a logging call, the turbo filters see the line and may overrule the logger's level. */
+    private boolean isEnabled(AuditEvent event) {
+        TurboFilterList filters = logger.getLoggerContext().getTurboFilterList();
+        FilterReply reply = filters.isEmpty()
+                ? FilterReply.NEUTRAL
+                : filters.getTurboFilterChainDecision(
+                        null, logger, level(event), "{}", new Object[] {event.line()}, null);
+        return reply == FilterReply.NEUTRAL
+                ? level(event).isGreaterOrEqual(logger.getEffectiveLevel())
+                : reply == FilterReply.ACCEPT;
+    }
+
+    private static Level level(AuditEvent event) {
+        return event.result() == AuditLog.Result.FAILURE ? Level.ERROR : Level.INFO;
+    }
+
+    /** A queue keeps the events, and its thread formats them. A formatted line takes several times the memory of its event. */
+    private void append(List<AuditEvent> batch, List<Appender<ILoggingEvent>> appenders) {
+        long timeMs = System.currentTimeMillis();
+        String thread = Thread.currentThread().getName();
+        long bytes = BATCH_BYTES;
+        for (AuditEvent event : batch) {
+            bytes += event.heapBytes();
+        }
+        for (Appender<ILoggingEvent> appender : appenders) {
+            if (appender instanceof QueuedAppender queue) {
+                Runnable write = () -> append(lines(batch, timeMs, thread), queue.target());
+                if (batch.get(0).isSessionEnd()) {
+                    queue.appendSessionEndAudit(write, bytes, batch.size());
+                } else {
+                    queue.appendAudit(write, bytes);
+                }
+            } else {
+                append(lines(batch, timeMs, thread), appender);
+            }
+        }
+    }
+
+    private List<ILoggingEvent> lines(List<AuditEvent> batch, long timeMs, String thread) {
+        List<ILoggingEvent> lines = new ArrayList<>(batch.size());
+        for (AuditEvent event : batch) {
+            LoggingEvent line =
+                    new LoggingEvent(Logger.FQCN, logger, level(event), "{}", null, new Object[] {event.line()});
+            line.setCallerData(caller);
+            line.setTimeStamp(timeMs);
+            line.setThreadName(thread);
+            lines.add(line);
+        }
+        return lines;
     }
 
     private static void append(List<ILoggingEvent> events, Appender<ILoggingEvent> appender) {
-        if (appender instanceof QueuedAppender queue) {
-            queue.appendAudit(events, () -> append(events, queue.target()));
-        } else if (appender.getClass() == ConsoleAppender.class && appender.isStarted()) {
+        if (appender.getClass() == ConsoleAppender.class && appender.isStarted()) {
             appendAsOne(events, (ConsoleAppender<ILoggingEvent>) appender);
         } else if (appender instanceof FileAppender<ILoggingEvent> file && !file.isPrudent()) {
             appendAndFlushOnce(events, file);

@@ -45,6 +45,7 @@ final class ClientLimits {
     private final ServerConfig config;
     private final MemoryBudget memory;
     private final Supplier<SpaceUsage> space;
+    private final BooleanSupplier auditIsBehind;
     private final KeeperOptions keeper;
     private final ConnectionThrottle connectionThrottle;
     private final LargeRequestLimit largeRequests = new LargeRequestLimit();
@@ -60,7 +61,8 @@ final class ClientLimits {
             ServerConfig config,
             MemoryBudget memory,
             Supplier<SpaceUsage> space,
-            BooleanSupplier leaderAcceptsKeeperWrites) {
+            BooleanSupplier leaderAcceptsKeeperWrites,
+            BooleanSupplier auditIsBehind) {
         KeeperConfig extensions = config.features().keeper();
         this.keeper = new KeeperOptions(
                 extensions.enabled(),
@@ -69,6 +71,7 @@ final class ClientLimits {
                         : memory.keeperMultiReadRequestBytes(),
                 leaderAcceptsKeeperWrites);
         this.space = space;
+        this.auditIsBehind = auditIsBehind;
         this.config = config;
         this.memory = memory;
         this.outbound = new OutboundLimit(memory.outboundBytesPerClient(), memory.outboundBytes());
@@ -191,6 +194,7 @@ final class ClientLimits {
                     () -> space.get().allowsOnlyDeletes(),
                     () -> space.get().isLogScarce(),
                     config.limits().space().error(),
+                    auditIsBehind,
                     resumes -> drainState.refusesSessions() ? Admission.DRAINED : connectionThrottle.admit(resumes),
                     throttle(now),
                     flow,

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -88,6 +89,7 @@ public final class ClientService {
             ReplicaThread replicaThread,
             TreeReadWriteLock treeLock,
             SessionJournal journal,
+            BooleanSupplier auditIsBehind,
             Metrics metrics,
             Machine machine,
             FailureHandler onFailure) {
@@ -98,7 +100,8 @@ public final class ClientService {
         this.channelHook = machine.clientWires();
         this.onFailure = onFailure;
 
-        this.limits = new ClientLimits(config, memory, replicaThread::space, replicaThread::acceptsKeeperWrites);
+        this.limits = new ClientLimits(
+                config, memory, replicaThread::space, replicaThread::acceptsKeeperWrites, auditIsBehind);
         this.options = limits.portOptions();
         warnIfRequestsMayNotFit(memory);
         limits.register(metrics);

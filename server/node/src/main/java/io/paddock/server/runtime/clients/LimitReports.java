@@ -172,6 +172,7 @@ final class LimitReports implements LimitListener {
                     case UNCONFIRMED_SESSION -> Metric.HOLDS_FOR_UNCONFIRMED_SESSION;
                     case EVENT_BACKLOG -> Metric.HOLDS_FOR_EVENT_BACKLOG;
                     case WORK_BUDGET -> Metric.HOLDS_FOR_WORK_BUDGET;
+                    case AUDIT_LOG -> Metric.HOLDS_FOR_AUDIT_LOG;
                     case EARLIER_REQUEST -> Metric.HOLDS_FOR_EARLIER_REQUEST;
                     case WRITE_BATCH -> Metric.HOLDS_FOR_WRITE_BATCH;
                 });

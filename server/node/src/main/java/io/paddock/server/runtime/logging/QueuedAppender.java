@@ -8,8 +8,8 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -19,9 +19,12 @@ import java.util.function.BooleanSupplier;
  * <ul>
  *   <li>Lines of level INFO or above, other than audit lines, are rare. The caller waits briefly until such a line is written, so the line
  *       is not lost if the process is killed.
- *   <li>Audit and debug lines can come faster than any appender writes them. Their caller waits only for space in the queue. If no space
- *       becomes free in time, such lines are dropped until half of the queue is free. The rare lines may use twice the queue's limit, so a
- *       flood of audit or debug lines does not displace them.
+ *   <li>Debug lines can come faster than any appender writes them. Their caller waits only for space in the queue. If no space becomes free
+ *       in time, such lines are dropped until half of the queue is free. The rare lines may use twice the queue's limit, so a flood of
+ *       debug lines does not displace them.
+ *   <li>The audit lines of requests are never dropped, and their caller never waits. Instead the server submits no further writes while
+ *       {@link #isAuditBehind} is true. So the limits on requests in flight bound the memory of these lines.
+ *   <li>The audit lines of ended sessions cannot be held back at their source. They have their own limit, and are dropped like debug lines.
  * </ul>
  *
  * <p>When the appender works again, it receives a line with the number of dropped lines. Thread-safe.
@@ -42,7 +45,23 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
 
     private static final int THROWABLE_BYTES = 8 << 10;
 
-    private record Job(Runnable write, long bytes) {}
+    /** Writes wait from this delay on, although the queue has space. So a kill or a stop loses the lines of only this much time. */
+    private static final long HOLD_DELAY_MS = 100;
+
+    private static final long WARN_DELAY_MS = 1_000;
+
+    /** The heap usage of the queued lines of one kind, and the lines of that kind that were dropped and not yet reported. */
+    private static final class Backlog {
+        private long bytes;
+        private long dropped;
+        private boolean dropping;
+    }
+
+    private record Job(Runnable write, Backlog backlog, long bytes, long queuedNanos) {
+        Job(Runnable write, Backlog backlog, long bytes) {
+            this(write, backlog, bytes, System.nanoTime());
+        }
+    }
 
     private final Appender<ILoggingEvent> target;
     private final Logger logger;
@@ -51,18 +70,22 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
     /** The pending jobs. This object is also the lock for all following fields. A job stays in the queue while it runs. */
     private final ArrayDeque<Job> queue = new ArrayDeque<>();
 
-    private long queuedBytes;
+    private final Backlog ordinary = new Backlog();
+    private final Backlog requestAudit = new Backlog();
+    private final Backlog sessionEndAudit = new Backlog();
     private long jobsDone;
 
     /** True if a caller timed out waiting for its line. Other callers then do not wait until the queue has been emptied. */
     private boolean lagging;
 
-    private boolean dropping;
     private boolean stopped;
 
-    // The dropped lines that have not been reported yet.
-    private long droppedOrdinary;
-    private long droppedAudit;
+    // The event loops read the following fields without the lock.
+    /** The oldest job, or null if no audit line is queued. */
+    private volatile Job aheadOfAudit;
+
+    private volatile boolean auditFull;
+    private final AtomicBoolean holdReported = new AtomicBoolean();
 
     QueuedAppender(LoggerContext loggers, Appender<ILoggingEvent> target, long bytesMax) {
         this.target = target;
@@ -93,7 +116,7 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
                 return;
             }
             stopped = true;
-            add(new Job(target::stop, 0));
+            add(new Job(target::stop, ordinary, 0));
         }
         flush(System.nanoTime() + LogQueues.FLUSH_NANOS);
     }
@@ -101,23 +124,49 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
     @Override
     protected void append(ILoggingEvent event) {
         event.getCallerData(); // Must be computed here, from the calling thread's stack.
-        Job job = new Job(() -> target.doAppend(event), prepare(event));
+        Runnable write = () -> target.doAppend(event);
+        long bytes = prepare(event);
         if (event.getLoggerName().equals(DroppedLines.AUDIT_LOGGER)) {
-            addFrequent(job, DroppedLines.AUDIT, 1);
+            appendAudit(write, bytes);
         } else if (event.getLevel().isGreaterOrEqual(Level.INFO)) {
-            addRare(job);
-        } else {
-            addFrequent(job, DroppedLines.ORDINARY, 1);
+            addRare(new Job(write, ordinary, bytes));
+        } else if (addFrequent(new Job(write, ordinary, bytes), bytesMax, DroppedLines.ORDINARY, 1)) {
+            warnOfDrops("Debug lines");
         }
     }
 
-    /** Queues an action that writes these audit events to the {@link #target}. The events must have their caller data. */
-    public void appendAudit(List<ILoggingEvent> events, Runnable write) {
-        long bytes = 0;
-        for (ILoggingEvent event : events) {
-            bytes += prepare(event);
+    /** Queues an action that writes audit lines to the {@link #target}. The action keeps about {@code bytes} of heap in use. */
+    public void appendAudit(Runnable write, long bytes) {
+        synchronized (queue) {
+            add(new Job(write, requestAudit, bytes));
         }
-        addFrequent(new Job(write, bytes), DroppedLines.AUDIT, events.size());
+    }
+
+    /** As {@link #appendAudit}, for the deletes of ephemeral znodes at the end of their session. These lines may be dropped. */
+    public void appendSessionEndAudit(Runnable write, long bytes, int lines) {
+        if (addFrequent(new Job(write, sessionEndAudit, bytes), 2 * bytesMax, DroppedLines.AUDIT, lines)) {
+            warnOfDrops("Audit lines for the ephemeral znodes of ended sessions");
+        }
+    }
+
+    /** Returns how long the oldest queued line has waited, or 0 if no audit line is queued or a reload has replaced this appender. */
+    public long auditDelayMs() {
+        Job oldest = aheadOfAudit;
+        return oldest == null || !isStarted()
+                ? 0
+                : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - oldest.queuedNanos);
+    }
+
+    /** Returns true if new writes must wait for this appender. May log a warning, so do not call this under the tree lock. */
+    public boolean isAuditBehind() {
+        long delayMs = auditDelayMs();
+        if (delayMs >= WARN_DELAY_MS && !holdReported.getAndSet(true)) {
+            logger.warn(
+                    "Log appender {} is blocked or too slow. The writes of this server's clients wait until it has"
+                            + " written the queued audit lines. Check the appender's disk, or the program that reads its output",
+                    getName());
+        }
+        return delayMs >= HOLD_DELAY_MS || (auditFull && isStarted());
     }
 
     /**
@@ -134,8 +183,8 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
 
     private void addRare(Job job) {
         synchronized (queue) {
-            if (queuedBytes > 2 * bytesMax) {
-                drop(DroppedLines.ORDINARY, 1);
+            if (ordinary.bytes > 2 * bytesMax) {
+                drop(ordinary, DroppedLines.ORDINARY, 1);
                 return;
             }
             add(job);
@@ -146,37 +195,45 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
         }
     }
 
-    private void addFrequent(Job job, DroppedLines kind, int lines) {
+    /** Queues or drops the job. Returns true if it is the first job of a series that is dropped. */
+    private boolean addFrequent(Job job, long limit, DroppedLines kind, int lines) {
+        Backlog backlog = job.backlog;
         synchronized (queue) {
-            if (!dropping && await(() -> dropping || queuedBytes <= bytesMax, SLICES_FOR_SPACE) && !dropping) {
+            if (await(() -> backlog.dropping || backlog.bytes <= limit, SLICES_FOR_SPACE) && !backlog.dropping) {
                 add(job);
-                return;
+                return false;
             }
-            drop(kind, lines);
-            if (dropping) {
-                return;
-            }
-            dropping = true;
+            drop(backlog, kind, lines);
+            boolean isFirst = !backlog.dropping;
+            backlog.dropping = true;
+            return isFirst;
         }
-        // Log a warning, because other appenders may still work.
-        logger.warn(
-                "Log appender {} is blocked or too slow. Audit and debug lines are dropped until it catches up",
-                getName());
+    }
+
+    /** Other appenders may still work, and show the warning. */
+    private void warnOfDrops(String lines) {
+        logger.warn("Log appender {} is blocked or too slow. {} are dropped until it catches up", getName(), lines);
     }
 
     private void add(Job job) {
         queue.add(job);
-        queuedBytes += job.bytes;
+        job.backlog.bytes += job.bytes;
+        onQueueChanged();
+    }
+
+    private void onQueueChanged() {
+        long auditBytes = requestAudit.bytes + sessionEndAudit.bytes;
+        aheadOfAudit = auditBytes == 0 ? null : queue.peek();
+        auditFull = auditBytes > bytesMax;
+        if (auditBytes == 0) {
+            holdReported.set(false);
+        }
         queue.notifyAll();
     }
 
-    private void drop(DroppedLines kind, int lines) {
+    private static void drop(Backlog backlog, DroppedLines kind, int lines) {
         kind.add(lines);
-        if (kind == DroppedLines.AUDIT) {
-            droppedAudit += lines;
-        } else {
-            droppedOrdinary += lines;
-        }
+        backlog.dropped += lines;
     }
 
     /**
@@ -240,27 +297,28 @@ public final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEve
 
     private void onDone() {
         synchronized (queue) {
-            queuedBytes -= queue.remove().bytes;
+            Job done = queue.remove();
+            done.backlog.bytes -= done.bytes;
             jobsDone++;
-            if (droppedOrdinary + droppedAudit > 0 && queuedBytes <= bytesMax / 2) {
-                ILoggingEvent report = report();
-                add(new Job(() -> target.doAppend(report), 0));
-                droppedOrdinary = 0;
-                droppedAudit = 0;
-                dropping = false;
+            if (done.backlog.dropped > 0 && done.backlog.bytes <= bytesMax / 2) {
+                ILoggingEvent report = report(done.backlog);
+                add(new Job(() -> target.doAppend(report), ordinary, 0));
+                done.backlog.dropped = 0;
+                done.backlog.dropping = false;
             }
-            queue.notifyAll();
+            onQueueChanged();
         }
     }
 
-    private ILoggingEvent report() {
+    private ILoggingEvent report(Backlog backlog) {
+        long droppedAudit = backlog.equals(ordinary) ? 0 : backlog.dropped;
         LoggingEvent report = new LoggingEvent(
                 Logger.FQCN,
                 logger,
                 droppedAudit > 0 ? Level.ERROR : Level.WARN,
                 "Dropped {} audit lines and {} other lines, because log appender {} was blocked or too slow",
                 null,
-                new Object[] {droppedAudit, droppedOrdinary, getName()});
+                new Object[] {droppedAudit, backlog.dropped - droppedAudit, getName()});
         report.setCallerData(new Throwable().getStackTrace());
         return report;
     }

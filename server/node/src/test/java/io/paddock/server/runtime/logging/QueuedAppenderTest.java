@@ -59,27 +59,40 @@ class QueuedAppenderTest {
     @Test
     void aBlockedAppenderStopsNoCallerAndLaterSaysHowManyLinesAreMissing() {
         QueuedAppender queue = attachQueue();
-        long auditBefore = DroppedLines.AUDIT.count();
-        long ordinaryBefore = DroppedLines.ORDINARY.count();
-        IntStream.range(0, 1000).forEach(i -> audit.info("audit {}", i));
+        long droppedBefore = DroppedLines.ORDINARY.count();
+        IntStream.range(0, 1000).forEach(i -> root.debug("ordinary {}", i));
         root.error("fatal");
         IntStream.range(0, 1000).forEach(i -> root.info("ordinary {}", i));
+        assertThat(queue.isAuditBehind()).isFalse();
+        IntStream.range(0, 1000).forEach(i -> audit.info("audit {}", i));
+        assertThat(queue.isAuditBehind()).isTrue();
 
         pipe.opened.complete(null);
         flush(queue);
-        audit.info("again");
+        root.debug("again");
         flush(queue);
 
-        long auditDropped = 1000 - count("audit ");
-        long ordinaryDropped = 1000 - count("ordinary ");
-        assertThat(auditDropped).isPositive().isEqualTo(DroppedLines.AUDIT.count() - auditBefore);
-        assertThat(ordinaryDropped).isPositive().isEqualTo(DroppedLines.ORDINARY.count() - ordinaryBefore);
+        long dropped = 2000 - count("ordinary ");
+        assertThat(queue.isAuditBehind()).isFalse();
+        assertThat(count("audit ")).isEqualTo(1000);
+        assertThat(dropped).isPositive().isEqualTo(DroppedLines.ORDINARY.count() - droppedBefore);
         assertThat(pipe.lines())
                 .contains("fatal")
                 .endsWith(
-                        "Dropped " + auditDropped + " audit lines and " + ordinaryDropped
+                        "Dropped 0 audit lines and " + dropped
                                 + " other lines, because log appender PIPE was blocked or too slow",
                         "again");
+    }
+
+    @Test
+    void oneAuditLineThatStaysUnwrittenHoldsWritesUntilAReloadReplacesTheAppender() {
+        QueuedAppender queue = attachQueue();
+        audit.info("audit");
+        while (!queue.isAuditBehind()) {
+            queue.flush(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(50));
+        }
+        context.reset();
+        assertThat(queue.isAuditBehind()).isFalse();
     }
 
     @Test
@@ -87,7 +100,7 @@ class QueuedAppenderTest {
         QueuedAppender queue = attachQueue();
         pipe.opened.complete(null);
         List<String> lines = IntStream.range(0, 1000).mapToObj(i -> "line " + i).toList();
-        lines.forEach(audit::info);
+        lines.forEach(root::debug);
         flush(queue);
         assertThat(pipe.lines()).isEqualTo(lines);
     }
