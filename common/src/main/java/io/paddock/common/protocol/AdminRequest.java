@@ -17,6 +17,12 @@ public record AdminRequest(boolean post, String target) {
 
     public static final int OPCODE = 220;
 
+    /** Asks for the challenge that a {@link #SIGNED_OPCODE signed request} needs. The frame has no body. */
+    public static final int CHALLENGE_OPCODE = 221;
+
+    /** A request of the server's own user. Wire format: the request, signature string. */
+    public static final int SIGNED_OPCODE = 222;
+
     /** The longest frame in either direction. A Kerberos ticket from Active Directory can have 64 KB. */
     public static final int FRAME_BYTES_MAX = 96 << 10;
 

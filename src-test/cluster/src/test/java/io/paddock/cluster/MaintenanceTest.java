@@ -21,6 +21,7 @@ import io.paddock.testsupport.Program;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Reply;
 import io.paddock.testsupport.Requests;
+import io.paddock.testsupport.SuperUser;
 import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
 import java.net.URI;
@@ -72,7 +73,7 @@ class MaintenanceTest {
 
     /** One server is standalone. */
     private void start(int count, String... lines) throws Exception {
-        StringBuilder shared = new StringBuilder(String.join("\n", lines) + "\n");
+        StringBuilder shared = new StringBuilder(SuperUser.LINE + "\n" + String.join("\n", lines) + "\n");
         for (int id = 1; count > 1 && id <= count; id++) {
             shared.append("server.%d=127.0.0.1:%d:%d\n".formatted(id, FreePorts.one(), FreePorts.one()));
         }
@@ -137,7 +138,9 @@ class MaintenanceTest {
     }
 
     private Response post(int id, String command, String body) throws Exception {
-        return send(request(id, command).header("Authorization", "ip").POST(HttpRequest.BodyPublishers.ofString(body)));
+        return send(request(id, command)
+                .header("Authorization", SuperUser.AUTH)
+                .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
     private HttpRequest.Builder request(int id, String command) {
@@ -316,7 +319,9 @@ class MaintenanceTest {
             assertThat(send(anonymous).status()).isEqualTo(401);
             assertThat(send(anonymous.header("Sec-Fetch-Site", "cross-site")).status())
                     .isEqualTo(403);
-            assertThat(post(1, command, "").status()).isEqualTo(403);
+            assertThat(send(request(1, command).header("Authorization", "ip").POST(HttpRequest.BodyPublishers.noBody()))
+                            .status())
+                    .isEqualTo(403);
         }
         client.ok(Op.EXISTS, Requests.read("/", false));
     }

@@ -93,6 +93,11 @@ public final class ServerSetup {
         return config("admin.enableServer", "true").config("admin.serverPort", Integer.toString(port));
     }
 
+    /** Configures the {@link SuperUser}. */
+    public ServerSetup superUser() {
+        return config(SuperUser.KEY, SuperUser.DIGEST);
+    }
+
     /** Lets every client change the members, by turning off all ACL checks. */
     public ServerSetup reconfigurable() {
         return config("reconfigEnabled", "true").config("skipACL", "yes");

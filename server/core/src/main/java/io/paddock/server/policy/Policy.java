@@ -81,7 +81,7 @@ public final class Policy {
     }
 
     /** Returns false in audit mode, and for a client that an {@code audit} line names. */
-    boolean isEnforcedFor(List<AuthId> identities) {
+    public boolean isEnforcedFor(List<AuthId> identities) {
         return enforced && audited.stream().noneMatch(identity -> schemes.names(identity, limitIdentities(identities)));
     }
 

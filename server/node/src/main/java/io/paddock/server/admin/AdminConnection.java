@@ -9,12 +9,14 @@ import io.paddock.common.tls.TlsContext;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.admin.key.AdminKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
 
@@ -70,6 +72,19 @@ public final class AdminConnection extends InputStream {
      */
     public int send(AdminRequest request) throws IOException {
         exchange(AdminRequest.OPCODE, request::write);
+        return page.status();
+    }
+
+    /** Like {@link #send}, for the server's own user. The key takes the place of all other authentication. */
+    public int sendSigned(AdminRequest request, AdminKey key) throws IOException {
+        if (exchange(AdminRequest.CHALLENGE_OPCODE, out -> {})) {
+            String challenge = page.bytes() == null ? "" : new String(page.bytes(), StandardCharsets.US_ASCII);
+            String signature = key.sign(challenge, (InetSocketAddress) socket.getRemoteSocketAddress(), request);
+            exchange(AdminRequest.SIGNED_OPCODE, out -> {
+                request.write(out);
+                out.string(signature);
+            });
+        }
         return page.status();
     }
 

@@ -19,11 +19,13 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.access.Decision;
 import io.paddock.server.access.Identities;
+import io.paddock.server.admin.key.AdminKey;
 import io.paddock.server.auth.ClientSaslSession;
 import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.session.connection.SaslStepResult;
 import io.paddock.server.session.pipeline.Authenticator;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles an admin request: an operator's command that is sent to the client port, on a connection that begins with
- * {@link AdminRequest#PREFIX}. Authenticates the client, and forwards the command if the client is a super user.
+ * {@link AdminRequest#PREFIX}. Authenticates the client, and forwards the command if the client is a super user, or has signed it with the
+ * {@link AdminKey}.
  *
  * <p>An admin request uses neither a session nor the tree. So it also works on a server that has no quorum, or that is drained (refuses new
  * sessions). Owned by the event loop.
@@ -56,6 +59,9 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
     private ClientSaslSession saslSession;
     private List<AuthId> identities;
     private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
+    /** Null until the client asks for it. A connection runs one command, so no challenge is accepted twice. */
+    private String challenge;
+
     private int frames;
     private boolean responding;
 
@@ -101,6 +107,12 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
         int type = frame.int32();
         if (type == AdminRequest.OPCODE) {
             onCommand(AdminRequest.read(frame));
+        } else if (type == AdminRequest.CHALLENGE_OPCODE) {
+            challenge = AdminKey.newChallenge();
+            responding = false;
+            send(200, challenge.getBytes(StandardCharsets.US_ASCII));
+        } else if (type == AdminRequest.SIGNED_OPCODE) {
+            onSignedCommand(AdminRequest.read(frame), frame.string());
         } else if (type == OpCode.SASL.code()) {
             respond(authenticator.sessionlessStep(
                     saslSession, Sasl.read(frame).token(), identities, socket.toString()));
@@ -157,10 +169,23 @@ final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
                     403,
                     "Not authorized: a super user must also authenticate as enforce.auth.schemes or sessionRequireClientSASLAuth requires");
         } else {
-            socket.cancelTimer();
-            loop.sockets().removeSessionless(socket);
-            service.commands().accept(request, context.channel());
+            run(request, false);
         }
+    }
+
+    private void onSignedCommand(AdminRequest request, String signature) {
+        InetSocketAddress server = (InetSocketAddress) context.channel().localAddress();
+        if (challenge != null && signature != null && service.key().verifies(signature, challenge, server, request)) {
+            run(request, true);
+        } else {
+            refuse(401, AdminKey.REJECTED);
+        }
+    }
+
+    private void run(AdminRequest request, boolean isOwnUser) {
+        socket.cancelTimer();
+        loop.sockets().removeSessionless(socket);
+        service.commands().run(request, context.channel(), isOwnUser);
     }
 
     /** Sends an error and closes the connection. The reason must not contain characters that JSON escapes. */

@@ -2,11 +2,11 @@ package io.paddock.server.clientport;
 
 import io.netty.channel.Channel;
 import io.paddock.common.protocol.AdminRequest;
+import io.paddock.server.admin.key.AdminKey;
 import io.paddock.server.session.pipeline.Authenticator;
 import java.net.InetSocketAddress;
 import java.util.Iterator;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 
 /** Answers four-letter words. Any thread may ask; the answer may come from another one. */
 public interface WordPort {
@@ -22,8 +22,12 @@ public interface WordPort {
     /** Bytes that the word wants to see behind it; 0 for most. */
     int argumentBytes(int word);
 
-    /** {@code commands} takes a super user's request without blocking; it writes the response and closes the channel */
-    record AdminService(Authenticator authenticator, BiConsumer<AdminRequest, Channel> commands) {}
+    /** Runs the request of a super user or of the server's own user without blocking. It writes the response and closes the channel. */
+    interface AdminCommands {
+        void run(AdminRequest request, Channel channel, boolean isOwnUser);
+    }
+
+    record AdminService(Authenticator authenticator, AdminKey key, AdminCommands commands) {}
 
     /** Returns null if the port takes no admin requests. */
     default AdminService adminService() {

@@ -15,7 +15,7 @@
  *
  * <p>The shard responds through {@link SocketLink}. Reference-counted buffers do not leave this package.
  *
- * <p><b>Owner:</b> the event loops. <b>Uses:</b> {@code session}, {@code flow}, {@code auth}, {@code tls}, {@code buffers}, Netty.
+ * <p><b>Owner:</b> the event loops. <b>Uses:</b> {@code session}, {@code flow}, {@code auth}, {@code tls}, {@code buffers}, {@code admin.key}, Netty.
  * <b>Rules:</b> client protocol, sections 1.3, 1.4, 2.1 and 2.2; server semantics, section 12.
  */
 package io.paddock.server.clientport;

@@ -18,8 +18,10 @@ import java.util.List;
  * @param httpHostGiven the operator has named it
  * @param httpIdleMs how long a connection may take for a request, or to take its answer
  * @param commandUrl path under which its commands are; begins with a slash and ends with none
- * @param maintenanceAllowed the commands that transfer leadership, drain and shed are enabled
- * @param clientPortDataAllowed the history and session commands are enabled on the client port
+ * @param snapshotExplicit the operator has enabled {@code snapshot}, so an open root authorizes it as in ZooKeeper
+ * @param restoreExplicit the same for {@code restore}
+ * @param history the history and session commands
+ * @param maintenance the commands that transfer leadership, drain and shed
  * @param rateLimitMs least time between two snapshots or two restores by HTTP
  * @param tls how HTTPS is spoken; null for HTTP alone
  * @param plainToo HTTP is spoken, too
@@ -37,15 +39,38 @@ public record AdminConfig(
         String commandUrl,
         boolean snapshotAllowed,
         boolean restoreAllowed,
-        boolean maintenanceAllowed,
-        boolean clientPortDataAllowed,
-        boolean clientPortMaintenanceAllowed,
+        boolean snapshotExplicit,
+        boolean restoreExplicit,
+        CommandSwitch history,
+        CommandSwitch maintenance,
         long rateLimitMs,
         TlsSettings tls,
         boolean plainToo,
         boolean consoleEnabled,
         List<String> consoleHosts,
         long slowRequestMs) {
+
+    /**
+     * For whom a group of admin commands is enabled. The caller must also be authorized.
+     *
+     * @param key the group's own key
+     * @param overHttp the commands are enabled on the AdminServer
+     * @param onClientPort the commands are enabled for a super user on the client port
+     * @param forOwnUser the commands are enabled for the server's own user. Only the group's own key disables that: the other keys protect a
+     *     port, and this user can read the data files and stop the process.
+     */
+    public record CommandSwitch(String key, boolean overHttp, boolean onClientPort, boolean forOwnUser) {
+
+        static CommandSwitch read(Settings settings, Key key) {
+            boolean isSet = settings.isSet(key);
+            boolean overHttp = settings.flag(isSet ? key : Keys.ADMIN_SNAPSHOT);
+            boolean forOwnUser = overHttp || !isSet;
+            boolean onClientPort = settings.isSet(Keys.ADMIN_SUPER_USER)
+                    ? settings.flag(Keys.ADMIN_SUPER_USER) && forOwnUser
+                    : overHttp;
+            return new CommandSwitch(key.name(), overHttp, onClientPort, forOwnUser);
+        }
+    }
 
     private static final String NOT_STARTED = "the AdminServer is not started";
 
@@ -61,8 +86,8 @@ public record AdminConfig(
                     "The AdminServer still accepts plain HTTP requests, which need no certificate",
                     "admin.forceHttps=true as well");
         }
-        boolean hasSuperUserKey = settings.isSet(Keys.ADMIN_SUPER_USER);
-        boolean onClientPort = settings.flag(hasSuperUserKey ? Keys.ADMIN_SUPER_USER : Keys.ADMIN_SNAPSHOT);
+        boolean snapshot = settings.flag(Keys.ADMIN_SNAPSHOT);
+        boolean restore = settings.flag(Keys.ADMIN_RESTORE);
         return new AdminConfig(
                 AccessConfig.commaList(settings.text(Keys.WORDS_WHITELIST)),
                 enabled && canListen(settings) && (tls != null || !forced),
@@ -71,13 +96,12 @@ public record AdminConfig(
                 settings.int32(Keys.ADMIN_PORT),
                 settings.positive(Keys.ADMIN_IDLE, "The idle timeout must be positive; using %s ms", "1 or more"),
                 commandUrl(settings),
-                settings.flag(Keys.ADMIN_SNAPSHOT),
-                settings.flag(Keys.ADMIN_RESTORE),
-                settings.flag(settings.isSet(Keys.ADMIN_MAINTENANCE) ? Keys.ADMIN_MAINTENANCE : Keys.ADMIN_SNAPSHOT),
-                onClientPort,
-                settings.isSet(Keys.ADMIN_MAINTENANCE)
-                        ? settings.flag(Keys.ADMIN_MAINTENANCE) && (onClientPort || !hasSuperUserKey)
-                        : onClientPort,
+                snapshot,
+                restore,
+                snapshot && settings.isSet(Keys.ADMIN_SNAPSHOT),
+                restore && settings.isSet(Keys.ADMIN_RESTORE),
+                CommandSwitch.read(settings, Keys.ADMIN_HISTORY),
+                CommandSwitch.read(settings, Keys.ADMIN_MAINTENANCE),
                 settings.int64(Keys.ADMIN_RATE),
                 tls,
                 !forced,

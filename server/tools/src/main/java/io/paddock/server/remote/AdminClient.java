@@ -2,6 +2,7 @@ package io.paddock.server.remote;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.paddock.common.protocol.AdminRequest;
+import io.paddock.server.admin.key.AdminKey;
 import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.json.JsonReader;
 import java.io.FilterInputStream;
@@ -27,8 +28,10 @@ import java.util.stream.Collectors;
  *
  * @param url the server's address or URL, for messages
  * @param target the server that the commands are meant for; null if the user specified the URL
+ * @param signedClientPort tried before the other routes; null unless the client port belongs to the server of {@code localKey}
  */
-public record AdminClient(String url, List<AdminRoute> routes, AdminTarget target) {
+public record AdminClient(
+        String url, List<AdminRoute> routes, AdminTarget target, AdminRoute signedClientPort, LocalKey localKey) {
 
     /** Handles one JSON object of a streamed response. */
     public interface RecordHandler {
@@ -62,7 +65,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
 
     /** Creates a client for an AdminServer that the user specified. {@code url} is the base URL of the commands, without a trailing slash. */
     public AdminClient(URI url, ClientSettings settings) {
-        this(url.toString(), List.of(new HttpRoute(url, settings, false, true)), null);
+        this(url.toString(), List.of(new HttpRoute(url, settings, false, true)), null, null, settings.localKey());
     }
 
     /** Returns the fields of the response. Throws if the response has an {@code error} field. */
@@ -127,6 +130,16 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
                         .collect(Collectors.joining("&"));
         AdminRequest request = new AdminRequest(post, command + (query.isEmpty() ? "" : "?" + query));
         List<String> problems = new ArrayList<>();
+        boolean isRefused = false;
+        try {
+            // Only the key's server accepts the signature, so this route needs no check of the target.
+            AdminRoute signed = signedClientPort == null ? signedHttp() : signedClientPort;
+            if (signed != null) {
+                return bodyOf(signed.send(request), command);
+            }
+        } catch (AdminRoute.Unusable e) {
+            problems.add(e.getMessage());
+        }
         for (AdminRoute route : routes) {
             try {
                 if (target != null && route instanceof HttpRoute http && http.exposesPassword()) {
@@ -138,9 +151,33 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
                 return bodyOf(route.send(request), command);
             } catch (AdminRoute.Unusable e) {
                 problems.add(e.getMessage());
+                isRefused |= e instanceof AdminRoute.Refused;
             }
         }
+        if (isRefused && signedClientPort == null) {
+            problems.add(localKey.advice());
+        }
         throw new NoRoute(problems.size() == 1 ? problems.get(0) : Messages.join(problems));
+    }
+
+    /**
+     * Returns a route for one signed request, if only the AdminServer can be reached and it belongs to the server of the local key.
+     * Otherwise returns null. Servers without the {@code challenge} command respond with an error field.
+     */
+    private AdminRoute signedHttp() throws IOException {
+        AdminKey key = localKey.key();
+        if (key == null || routes.size() > 1 || !(routes.get(0) instanceof HttpRoute http)) {
+            return null;
+        }
+        Map<String, Object> fields;
+        try {
+            fields = query(http, "challenge");
+        } catch (AdminRoute.Unusable e) {
+            return null; // The request without a signature reports the problem.
+        }
+        return key.instance().equals(fields.get("instance")) && fields.get("challenge") instanceof String challenge
+                ? http.signedWith(key, challenge)
+                : null;
     }
 
     /**
@@ -166,8 +203,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
         Object error = fieldsOf(response.body(), command).get("error");
         throw switch (status) {
             case 401, 403 ->
-                new AdminRoute.Unusable(
-                        withAdvice(Objects.toString(error, "HTTP status " + status), response.advice()), null);
+                new AdminRoute.Refused(withAdvice(Objects.toString(error, "HTTP status " + status), response.advice()));
             case 404 ->
                 new AdminRoute.Unusable(
                         unknown + ". Check the URL. The server may run ZooKeeper or an earlier release.", null);
@@ -179,7 +215,7 @@ public record AdminClient(String url, List<AdminRoute> routes, AdminTarget targe
 
     private static String withAdvice(String refusal, String routeAdvice) {
         if (!REQUIRES_SASL_OR_X509.matcher(refusal).find()) {
-            return refusal + ". " + routeAdvice;
+            return routeAdvice.isEmpty() ? refusal : refusal + ". " + routeAdvice;
         }
         return refusal.contains("sasl")
                 ? refusal + ". For SASL, use the client port, and name a super user's JAAS file in CLIENT_JVMFLAGS."

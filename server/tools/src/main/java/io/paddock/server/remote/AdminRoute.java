@@ -8,7 +8,7 @@ import java.io.InputStream;
 interface AdminRoute {
 
     /** Thrown if the command has not run, which means that it is safe to try another route. */
-    final class Unusable extends IOException {
+    class Unusable extends IOException {
         private static final long serialVersionUID = 1L;
 
         Unusable(String message, Throwable cause) {
@@ -16,11 +16,20 @@ interface AdminRoute {
         }
     }
 
+    /** Thrown if the server has refused the caller. */
+    final class Refused extends Unusable {
+        private static final long serialVersionUID = 1L;
+
+        Refused(String message) {
+            super(message, null);
+        }
+    }
+
     /**
      * An HTTP status and its body.
      *
      * @param body must be closed by the caller
-     * @param advice what the user should do if the server rejects the credentials
+     * @param advice what the user should do if the server rejects the credentials; may be empty
      */
     record Response(int status, InputStream body, String advice) {}
 

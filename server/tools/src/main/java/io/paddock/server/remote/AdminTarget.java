@@ -30,6 +30,7 @@ record AdminTarget(Member member, LocalConfig local) {
      */
     AdminClient client(AdminRoute http, ClientSettings settings) {
         List<AdminRoute> routes = new ArrayList<>(List.of(http));
+        AdminRoute signed = null;
         if (adminRequests() != null) {
             boolean https =
                     http instanceof HttpRoute route && route.url().getScheme().equals("https");
@@ -43,16 +44,21 @@ record AdminTarget(Member member, LocalConfig local) {
             // HTTP, because the client port admits only super users.
             boolean prefersHttp =
                     !chosen.usesTls() && (https || (settings.auth().isEmpty() && JaasSection.file() == null));
-            routes.add(
-                    prefersHttp ? 1 : 0,
-                    new ClientPortRoute(tlsAddress == null ? member.address() : tlsAddress, kerberosHost(), chosen));
+            ClientPortRoute clientPort =
+                    new ClientPortRoute(tlsAddress == null ? member.address() : tlsAddress, kerberosHost(), chosen);
+            routes.add(prefersHttp ? 1 : 0, clientPort);
+            if (settings.localKey().belongsTo(member)) {
+                signed = clientPort.signedWith(settings.localKey().key());
+            }
         }
         return new AdminClient(
                 adminRequests() == null && http instanceof HttpRoute route
                         ? route.url().toString()
                         : String.valueOf(member.address()),
                 routes,
-                this);
+                this,
+                signed,
+                settings.localKey());
     }
 
     /**

@@ -8,6 +8,7 @@ import io.paddock.common.protocol.AdminRequest;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsFailure;
 import io.paddock.server.admin.AdminConnection;
+import io.paddock.server.admin.key.AdminKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,10 @@ import javax.security.sasl.SaslException;
  * @param kerberosHost the host in the server's Kerberos principal
  */
 record ClientPortRoute(Server address, String kerberosHost, ClientSettings settings) implements AdminRoute {
+
+    private interface Login {
+        void run(AdminConnection connection) throws IOException;
+    }
 
     @Override
     public Response send(AdminRequest request) throws IOException {
@@ -40,19 +45,35 @@ record ClientPortRoute(Server address, String kerberosHost, ClientSettings setti
         } catch (SaslException | IllegalArgumentException e) { // The other credentials may be enough.
             advice = "SASL authentication failed: " + SaslFailure.reason(e) + ". " + advice;
         }
+        SaslInitiator initiator = sasl;
+        byte[] firstToken = token;
+        Login login = connection -> {
+            connection.authenticate(initiator, firstToken);
+            String[] auth = settings.auth().split(" ", 2);
+            if (auth.length == 2 && !settings.withholdsPassword(address.host())) {
+                connection.authenticate(auth[0], auth[1].getBytes(StandardCharsets.UTF_8));
+            }
+        };
+        return send(request, login, null, advice);
+    }
+
+    /** Returns a route that signs each request with the key, and sends no other credentials. */
+    AdminRoute signedWith(AdminKey key) {
+        return request -> send(request, connection -> {}, key, "");
+    }
+
+    /** @param key null for a request without a signature */
+    private Response send(AdminRequest request, Login login, AdminKey key, String advice) throws IOException {
         AdminConnection connection = new AdminConnection();
         boolean mayHaveRun = false;
         try {
             TlsContext tls = settings.usesTls() ? settings.tls(!address.host().equals("localhost")) : null;
             connection.connect(new InetSocketAddress(address.host(), address.port()), tls, (int)
                     AdminClient.RESPONSE_LIMIT.toMillis());
-            connection.authenticate(sasl, token);
-            String[] auth = settings.auth().split(" ", 2);
-            if (auth.length == 2 && !settings.withholdsPassword(address.host())) {
-                connection.authenticate(auth[0], auth[1].getBytes(StandardCharsets.UTF_8));
-            }
+            login.run(connection);
             mayHaveRun = request.post();
-            return new Response(connection.send(request), connection, advice);
+            int status = key == null ? connection.send(request) : connection.sendSigned(request, key);
+            return new Response(status, connection, advice);
         } catch (IOException e) {
             connection.close();
             String message = "The request to " + address + " failed: "

@@ -23,8 +23,13 @@ import java.util.function.Consumer;
  *
  * @param auth the arguments of {@code addauth}; blank for none
  * @param wantsTls true if the user's own properties enable TLS, regardless of which port these settings are for
+ * @param localKey replaces the credentials in admin commands for the local server
  */
-public record ClientSettings(Properties properties, String auth, boolean wantsTls) {
+public record ClientSettings(Properties properties, String auth, boolean wantsTls, LocalKey localKey) {
+
+    public ClientSettings(Properties properties, String auth, boolean wantsTls) {
+        this(properties, auth, wantsTls, LocalKey.NONE);
+    }
 
     /**
      * The advice if a request with a password is denied. A server does not reject a wrong digest password; it treats it as a different
@@ -63,7 +68,11 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
     public ClientSettings with(String key, boolean value) {
         Properties changed = new Properties(properties);
         changed.setProperty(key, Boolean.toString(value));
-        return new ClientSettings(changed, auth, wantsTls);
+        return new ClientSettings(changed, auth, wantsTls, localKey);
+    }
+
+    public ClientSettings with(LocalKey key) {
+        return new ClientSettings(properties, auth, wantsTls, key);
     }
 
     /** Returns true if the user wants TLS, but the password would cross the network in plaintext. A loopback connection is exempt. */

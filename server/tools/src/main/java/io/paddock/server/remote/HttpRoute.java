@@ -1,14 +1,19 @@
 package io.paddock.server.remote;
 
+import io.paddock.client.ConnectString.Server;
 import io.paddock.common.protocol.AdminRequest;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsFailure;
+import io.paddock.server.admin.key.AdminKey;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
+import java.net.URL;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 
@@ -53,8 +58,33 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
 
     @Override
     public Response send(AdminRequest request) throws IOException {
-        HttpURLConnection http = (HttpURLConnection)
-                URI.create(url + "/" + request.target()).toURL().openConnection(Proxy.NO_PROXY);
+        return send(request, authorization(), advice());
+    }
+
+    /** Returns a route that signs one request with the local server's key, and sends no other credentials. */
+    AdminRoute signedWith(AdminKey key, String challenge) {
+        return request -> {
+            // Connect to the address that is signed. A second lookup of the name could give another one.
+            InetSocketAddress server = new InetSocketAddress(
+                    InetAddress.getByName(url.getHost()),
+                    url.getPort() < 0 ? url.toURL().getDefaultPort() : url.getPort());
+            URI direct = URI.create(url.getScheme() + "://"
+                    + new Server(server.getAddress().getHostAddress(), server.getPort()) + url.getRawPath());
+            HttpRoute route = new HttpRoute(direct, settings, true, false);
+            String signature = key.sign(
+                    challenge,
+                    server,
+                    new AdminRequest(request.post(), route.urlOf(request).getFile()));
+            return route.send(request, AdminKey.SCHEME + " " + challenge + ":" + signature, "");
+        };
+    }
+
+    private URL urlOf(AdminRequest request) throws IOException {
+        return URI.create(url + "/" + request.target()).toURL();
+    }
+
+    private Response send(AdminRequest request, String authorization, String advice) throws IOException {
+        HttpURLConnection http = (HttpURLConnection) urlOf(request).openConnection(Proxy.NO_PROXY);
         if (http instanceof HttpsURLConnection https) {
             TlsContext tls = settings.tls(!isLocal);
             if (!tls.settings().checksServerName()) {
@@ -66,7 +96,7 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
         http.setInstanceFollowRedirects(false);
         http.setConnectTimeout(CONNECT_TIMEOUT_MS);
         http.setReadTimeout((int) AdminClient.RESPONSE_LIMIT.toMillis());
-        http.setRequestProperty("Authorization", authorization());
+        http.setRequestProperty("Authorization", authorization);
         try {
             int status = http.getResponseCode();
             InputStream body =
@@ -79,7 +109,7 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
                             http.disconnect();
                         }
                     },
-                    advice());
+                    advice);
         } catch (IOException e) {
             String message = e instanceof SSLException
                     ? "TLS connection to " + url + " failed: " + TlsFailure.explanation(e, "server")
@@ -92,15 +122,15 @@ record HttpRoute(URI url, ClientSettings settings, boolean isLocal, boolean send
 
     private String advice() {
         if (!settings.hasPassword()) {
-            return "The command needs all permissions on /; set for example ZOO_AUTH='digest super:password'";
+            return "Pass an operator's credentials, for example with ZOO_AUTH='digest super:password'";
         }
         return sendsPassword
-                ? "The command needs all permissions on /. " + ClientSettings.CHECK_PASSWORD + "."
+                ? ClientSettings.CHECK_PASSWORD + "."
                 : "The AdminServer got no password, because the client settings say TLS. To send it unencrypted, name the URL "
                         + url;
     }
 
-    /** Without credentials, the server identifies the caller by IP address. That is enough as long as the root znode has its default ACL. */
+    /** Without credentials, the server identifies the caller by IP address. */
     private String authorization() throws Unusable {
         if (!sendsPassword || settings.auth().isEmpty()) {
             return "ip";

@@ -201,15 +201,17 @@ public final class MemberSearch {
         }
         List<Member> named = replies.stream()
                 .map(Reply::member)
-                .sorted(Comparator.comparing(member -> !member.isServing()))
+                .sorted(Comparator.comparing((Member member) -> !member.isServing())
+                        .thenComparing(member -> !settings.localKey().belongsTo(member)))
                 .toList();
         IOException first = null;
         AdminClient withoutHttp = null;
         for (Member member : named) {
             try {
                 AdminClient admin = new Members(named, null, settings).admin(member);
-                // Only an AdminServer admits a caller that is not a super user.
-                if (admin.routes().stream().anyMatch(HttpRoute.class::isInstance)
+                // Without the server's key, only an AdminServer admits a caller that is not a super user.
+                if ((settings.localKey().belongsTo(member)
+                                || admin.routes().stream().anyMatch(HttpRoute.class::isInstance))
                         && (member.isServing() || withoutHttp == null)) {
                     return admin;
                 }

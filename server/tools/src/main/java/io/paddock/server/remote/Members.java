@@ -76,7 +76,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
         }
         AdminRoute http = url == null
                 ? AdminRoute.missing(
-                        "The server has admin.enableServer=false, so only a super user on its client port can run this command.")
+                        "The server has admin.enableServer=false, so only its own user or a super user can run this command, on the client port.")
                 : HttpRoute.found(url, local, true);
         return new AdminTarget(member, config).client(http, local);
     }

@@ -22,6 +22,7 @@ import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.SuperUser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -68,6 +69,7 @@ public final class HistoryBenchmark {
         int adminPort = FreePorts.one();
         ServerSetup setup = ServerSetup.of(Installation.paddock(), directory)
                 .jvm("-Xmx" + HEAP_MB + "m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError")
+                .superUser()
                 .config("admin.enableServer", "true")
                 .config("admin.serverPort", Integer.toString(adminPort))
                 .config("autopurge.purgeInterval", "0");
@@ -174,7 +176,7 @@ public final class HistoryBenchmark {
         URLConnection http = URI.create("http://127.0.0.1:" + adminPort + "/commands/" + command)
                 .toURL()
                 .openConnection();
-        http.setRequestProperty("Authorization", "ip");
+        http.setRequestProperty("Authorization", SuperUser.AUTH);
         return http;
     }
 

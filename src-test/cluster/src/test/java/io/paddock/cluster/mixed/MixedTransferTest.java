@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.SuperUser;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,7 @@ class MixedTransferTest {
                 List.of(other, Installation.paddock(), Installation.paddock()),
                 0,
                 setup -> setup.adminServer(0)
+                        .superUser()
                         .config("admin.serverAddress", "127.0.0.1")
                         .beginsWithAQuorum())) {
             ensemble.startLedByTheThird(LIMIT);
@@ -58,6 +60,6 @@ class MixedTransferTest {
             return line.group(1);
         });
         String url = "http://127.0.0.1:" + port + "/commands/transfer_leadership" + query;
-        return Http.post(url, "Authorization", "ip").body();
+        return Http.post(url, "Authorization", SuperUser.AUTH).body();
     }
 }

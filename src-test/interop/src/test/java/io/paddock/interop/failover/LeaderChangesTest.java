@@ -10,6 +10,7 @@ import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Seeds;
 import io.paddock.testsupport.ServerProcess;
+import io.paddock.testsupport.SuperUser;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -70,6 +71,7 @@ class LeaderChangesTest {
             int adminPort = FreePorts.one();
             adminPorts.add(adminPort);
             setup.adminServer(adminPort)
+                    .superUser()
                     .reconfigurable()
                     .property("paddock.leaderSilenceMs", "2000")
                     .keepConfiguration();
@@ -172,7 +174,7 @@ class LeaderChangesTest {
 
     private void transferLeadership(long leader) throws IOException, InterruptedException {
         String url = "http://127.0.0.1:" + adminPorts.get((int) leader - 1) + "/commands/transfer_leadership";
-        HttpResponse<String> response = Http.post(url, "Authorization", "digest operator:secret");
+        HttpResponse<String> response = Http.post(url, "Authorization", SuperUser.AUTH);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 

@@ -73,7 +73,7 @@ class ArchitectureTest {
             descriptors -> metrics
             auth       -> access config metrics
             tls        -> metrics
-            clientport -> flow replica session serving access auth tls buffers descriptors config metrics
+            clientport -> flow replica session serving access auth tls buffers descriptors config metrics admin.key
             peerport   -> space zab election ensemble storage auth tls buffers descriptors config metrics
             json       ->
             journal    -> session json

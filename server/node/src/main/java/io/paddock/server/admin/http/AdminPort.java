@@ -20,6 +20,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.Maintenance;
 import io.paddock.server.admin.history.HistoryService;
+import io.paddock.server.admin.key.AdminKey;
 import io.paddock.server.config.AdminConfig;
 import io.paddock.server.config.BindFailure;
 import io.paddock.server.config.ServerConfig;
@@ -78,6 +79,7 @@ public final class AdminPort {
             ServerConfig server,
             Commands commands,
             DataAccess data,
+            AdminKey key,
             HistoryService history,
             Maintenance maintenance,
             BrowserGuard browsers,
@@ -95,6 +97,7 @@ public final class AdminPort {
                 new SnapshotCommand(server, authorization, data, counters),
                 history,
                 authorization,
+                new KeyChallenges(key),
                 browsers,
                 pages,
                 https == null ? null : () -> counters.increment(Metric.INSECURE_ADMIN_COUNT),

@@ -4,7 +4,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.paddock.server.admin.http.DataAccess.AccessResult;
-import io.paddock.server.config.AdminConfig;
+import io.paddock.server.config.AdminConfig.CommandSwitch;
 import io.paddock.server.config.ServerConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,7 +31,7 @@ public final class Authorization {
 
     /**
      * True if the commands arrive on the client port instead of over HTTP. The client port has already verified that each sender is a super
-     * user.
+     * user or the server's own user.
      */
     private final boolean onClientPort;
 
@@ -61,61 +61,66 @@ public final class Authorization {
     }
 
     /**
-     * Returns null if the sender may read or replace all data, and otherwise the error response.
+     * Returns null if the sender is an operator, and otherwise the error response. An operator may read or replace all data: the server's
+     * own user, a super user, or an identity with all permissions on a protected root.
      *
      * @param name the command's name, as spelled in the request
      */
-    TextResponse refusal(String name, HttpHeaders headers, Sender sender) {
-        if (onClientPort) {
+    TextResponse refusal(Command command, String name, HttpHeaders headers, Sender sender) {
+        if (onClientPort || sender.isOwnUser()) {
             return null;
         } else if (!headers.contains(HttpHeaderNames.AUTHORIZATION)) {
             return TextResponse.failure(HttpResponseStatus.UNAUTHORIZED, name, "Auth info is missing for the command");
         }
-        return refusal(name, withCredentials(data::judge, headers, sender.behindProxy(headers, config.access())));
+        boolean openRootSuffices =
+                (command == Command.SNAPSHOT && config.admin().snapshotExplicit())
+                        || (command == Command.RESTORE && config.admin().restoreExplicit());
+        AccessResult result = withCredentials(
+                (scheme, credential, client) -> data.judge(scheme, credential, client, openRootSuffices),
+                headers,
+                sender.behindProxy(headers, config.access()));
+        return refusal(command, name, result);
     }
 
-    /**
-     * Like {@link #refusal}, for the history, session and maintenance commands. These commands can also be disabled. While the root has its
-     * default ACL, anyone is authorized, so disabling them is how operators protect a reachable port.
-     */
+    /** Like {@link #refusal}, for the history, session and maintenance commands. These commands can also be disabled. */
     TextResponse refusalOrDisabled(Command command, String name, HttpHeaders headers, Sender sender) {
-        AdminConfig admin = config.admin();
-        boolean enabled = command.isMaintenance()
-                ? (onClientPort ? admin.clientPortMaintenanceAllowed() : admin.maintenanceAllowed())
-                : (onClientPort ? admin.clientPortDataAllowed() : admin.snapshotAllowed());
-        TextResponse denied = refusal(name, headers, sender);
+        CommandSwitch group = command.isMaintenance()
+                ? config.admin().maintenance()
+                : config.admin().history();
+        boolean enabled =
+                sender.isOwnUser() ? group.forOwnUser() : onClientPort ? group.onClientPort() : group.overHttp();
+        TextResponse denied = refusal(command, name, headers, sender);
         if (denied != null || enabled) {
             return denied;
         }
-        String reason = command.isMaintenance()
-                ? "; set admin.maintenance.enabled=true"
-                : " together with the snapshot command (admin.snapshot.enabled=false)";
-        if (onClientPort && !admin.clientPortDataAllowed()) {
-            reason = " on the client port" + (admin.snapshotAllowed() ? "" : " (admin.snapshot.enabled=false)")
-                    + "; set admin.superUserCommands.enabled=true";
-        }
+        String remedy = onClientPort && group.forOwnUser()
+                ? " on the client port; set admin.superUserCommands.enabled=true"
+                : "; set " + group.key() + "=true";
         String hint = command.readsHistory() ? ". paddock history --dir reads the server's files directly." : "";
         return TextResponse.failure(
                 HttpResponseStatus.SERVICE_UNAVAILABLE,
                 name,
-                "The " + command.text() + " command is disabled" + reason + hint);
+                "The " + command.text() + " command is disabled" + remedy + hint);
     }
 
     /** Returns null if the sender may run a command that lists the paths of znodes. */
     TextResponse listingRefusal(Command command, String name, HttpHeaders headers, Sender sender) {
+        if (onClientPort || sender.isOwnUser()) {
+            return null;
+        }
         Sender client = sender.behindProxy(headers, config.access());
-        AccessResult result = onClientPort ? AccessResult.ALLOWED : data.admit(null, null, client);
+        AccessResult result = data.admit(null, null, client);
         if (result == AccessResult.SCHEME_REQUIRED && isWhitelisted(command)) {
             result = AccessResult.ALLOWED;
         } else if (result == AccessResult.SCHEME_REQUIRED && headers.contains(HttpHeaderNames.AUTHORIZATION)) {
             result = withCredentials(data::admit, headers, client);
         }
-        if (result == AccessResult.ALLOWED && config.access().policyFile() != null && !onClientPort) {
+        if (result == AccessResult.ALLOWED && config.access().policyFile() != null) {
             result = headers.contains(HttpHeaderNames.AUTHORIZATION)
                     ? withCredentials(data::judgeListing, headers, client)
                     : data.judgeListing(null, null, client);
         }
-        return refusal(name, result);
+        return refusal(command, name, result);
     }
 
     /** The client port serves whitelisted four-letter commands without authentication. */
@@ -136,10 +141,19 @@ public final class Authorization {
         return parts.length <= 2 ? check.of(parts[0], credential, sender) : ifMalformed;
     }
 
-    private TextResponse refusal(String name, AccessResult result) {
+    private TextResponse refusal(Command command, String name, AccessResult result) {
         return switch (result) {
             case ALLOWED -> null;
             case NOT_AUTHORIZED -> TextResponse.failure(HttpResponseStatus.FORBIDDEN, name, "Not authorized");
+            case OPEN_ROOT ->
+                TextResponse.failure(
+                        HttpResponseStatus.FORBIDDEN,
+                        name,
+                        "Not authorized: everyone has all permissions on /, so this command needs a super user"
+                                + (command == Command.SNAPSHOT || command == Command.RESTORE
+                                        ? ". To admit anyone, as ZooKeeper does, set admin." + command.text()
+                                                + ".enabled=true"
+                                        : ""));
             case NOT_GRANTED ->
                 TextResponse.failure(
                         HttpResponseStatus.FORBIDDEN,

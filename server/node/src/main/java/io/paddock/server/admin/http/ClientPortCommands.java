@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the AdminServer commands that a super user sends to the client port as an {@link AdminRequest}. It uses the AdminServer's
+ * Runs the AdminServer commands that an operator sends to the client port as an {@link AdminRequest}. It uses the AdminServer's
  * {@link Routes}, whether or not the AdminServer is listening. Thread-safe. Its own threads run the commands and build the response pages,
  * so an event loop only writes them.
  */
@@ -54,6 +54,7 @@ public final class ClientPortCommands {
                 null,
                 history,
                 verified,
+                null,
                 browsers,
                 List.of(),
                 null,
@@ -63,8 +64,8 @@ public final class ClientPortCommands {
         pageMsMax = commands.config().admin().httpIdleMs();
     }
 
-    /** Returns at once. The caller must have verified that the client is a super user. */
-    public void run(AdminRequest request, Channel channel) {
+    /** Returns at once. The caller must have verified that the client is a super user or the server's own user. */
+    public void run(AdminRequest request, Channel channel, boolean isOwnUser) {
         if (!permits.tryAcquire()) {
             String reason = "The server is running " + COMMANDS_MAX + " other commands; try again later";
             send(
@@ -79,7 +80,10 @@ public final class ClientPortCommands {
         CompletableFuture.completedFuture("/" + request.target())
                 .thenComposeAsync(
                         uri -> routes.answer(
-                                new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, uri), channel, thread),
+                                new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, uri),
+                                channel,
+                                isOwnUser,
+                                thread),
                         thread)
                 .thenAccept(response -> send(response, channel, finished))
                 .exceptionally(failure -> {

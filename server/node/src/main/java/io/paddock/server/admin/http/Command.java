@@ -38,6 +38,7 @@ enum Command {
     ACTIVITY("top"),
     // ZooKeeper 3.9 does not have these either.
     ACCESS,
+    CHALLENGE,
     DRAIN,
     HISTORY,
     HISTORY_EXPORT,
@@ -52,7 +53,7 @@ enum Command {
     static final List<Command> LISTED = Arrays.stream(values())
             .filter(command -> !command.readsHistory())
             .filter(command -> command != ACTIVITY && command != LARGEST_SUBTREES && !command.isMaintenance())
-            .filter(command -> !command.showsIdentities())
+            .filter(command -> command != CHALLENGE && !command.showsIdentities())
             .toList();
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list.
@@ -87,7 +88,7 @@ enum Command {
                 || this == LARGEST_SUBTREES;
     }
 
-    /** Whether the command searches the transaction logs. Such a command needs the same authorization as a snapshot. */
+    /** Whether the command searches the transaction logs. Only an operator may run such a command. */
     boolean readsHistory() {
         return this == HISTORY || this == HISTORY_EXPORT;
     }
@@ -97,7 +98,7 @@ enum Command {
         return this == DRAIN || this == SHED_CONNECTIONS || this == TRANSFER_LEADERSHIP || this == UNDRAIN;
     }
 
-    /** Whether the command shows the identities of clients. Such a command needs the same authorization as a snapshot. */
+    /** Whether the command shows the identities of clients. Only an operator may run such a command. */
     boolean showsIdentities() {
         return this == SESSION_JOURNAL || this == SESSIONS || this == ACCESS;
     }
@@ -129,7 +130,8 @@ enum Command {
     /** Whether the command works only while the server is serving clients. */
     boolean needsServing() {
         return switch (this) {
-            case ENVIRONMENT,
+            case CHALLENGE,
+                    ENVIRONMENT,
                     GET_TRACE_MASK,
                     SESSION_JOURNAL,
                     SESSIONS,

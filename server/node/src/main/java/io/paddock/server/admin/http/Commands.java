@@ -103,7 +103,8 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
             case WATCHES -> fields.put("session_id_to_watched_paths", server.watches());
             case WATCHES_BY_PATH -> fields.put("path_to_session_ids", server.watchesByPath());
             case ZABSTATE -> fields.putAll(zabState());
-            case DRAIN,
+            case CHALLENGE,
+                    DRAIN,
                     HISTORY,
                     HISTORY_EXPORT,
                     LARGEST_SUBTREES,

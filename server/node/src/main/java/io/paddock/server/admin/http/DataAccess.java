@@ -15,6 +15,8 @@ public interface DataAccess {
         ALLOWED,
         NOT_AUTHENTICATED,
         NOT_AUTHORIZED,
+        /** The root gives everyone all permissions, so its ACL authorizes nobody. */
+        OPEN_ROOT,
         /** The access policy refuses the sender. */
         NOT_GRANTED,
         /** The server does not have the ensemble's tree, and the sender is not the super user. */
@@ -44,8 +46,9 @@ public interface DataAccess {
      * Decides whether the sender may read or replace all data. Waits for the thread that owns the tree.
      *
      * @param credential the bytes from the request, in the scheme's format, such as {@code user:password}
+     * @param openRootSuffices true for ZooKeeper's rule, under which an open root authorizes everyone
      */
-    AccessResult judge(String scheme, byte[] credential, Sender sender);
+    AccessResult judge(String scheme, byte[] credential, Sender sender, boolean openRootSuffices);
 
     /**
      * Decides whether the client port would serve this sender at all. ACLs are not checked.

@@ -83,7 +83,8 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         }
         boolean bodiless = request.method().equals(HttpMethod.HEAD);
-        CompletableFuture<AdminHttpResponse> response = routes.answer(request, context.channel(), context.executor());
+        CompletableFuture<AdminHttpResponse> response =
+                routes.answer(request, context.channel(), false, context.executor());
         boolean keepAlive =
                 HttpUtil.isKeepAlive(request) && (response.isDone() || routes.allowsKeepAliveWhilePending(request));
         closing = !keepAlive;

@@ -35,7 +35,7 @@ final class RestoreCommand {
 
     /** Returns the error response, or null if the upload may start. Called before the body is received. */
     TextResponse refusal(String name, HttpHeaders headers, Sender sender) {
-        TextResponse refusal = authorization.refusal(name, headers, sender);
+        TextResponse refusal = authorization.refusal(Command.RESTORE, name, headers, sender);
         if (refusal != null) {
             return refusal;
         } else if (!config.admin().restoreAllowed()) {

@@ -17,6 +17,8 @@ import io.paddock.server.admin.MaintenanceCommands;
 import io.paddock.server.admin.MaintenanceFailure;
 import io.paddock.server.admin.ReportTooLong;
 import io.paddock.server.admin.history.HistoryService;
+import io.paddock.server.admin.key.AdminKey;
+import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param plainRequests called for each request without TLS; null if the port has no TLS
  * @param reports runs the slow commands ({@link Command#isReport}), so that a health check does not wait for the list of all watches
  * @param snapshots null on the client port, which transfers no files
+ * @param challenges null on the client port, which checks signatures itself
  * @param maintenanceThread runs the maintenance commands
  */
 record Routes(
@@ -43,6 +46,7 @@ record Routes(
         SnapshotCommand snapshots,
         HistoryService history,
         Authorization authorization,
+        KeyChallenges challenges,
         BrowserGuard browsers,
         List<WebPages> pages,
         Runnable plainRequests,
@@ -57,9 +61,11 @@ record Routes(
     /**
      * Returns the response. The future is already complete unless the command has to wait, for example for the disk or for a report.
      *
+     * @param isOwnUser true if the caller has already verified a signature of the server's own user
      * @param eventLoop the thread that completes delayed responses
      */
-    CompletableFuture<AdminHttpResponse> answer(FullHttpRequest request, Channel channel, Executor eventLoop) {
+    CompletableFuture<AdminHttpResponse> answer(
+            FullHttpRequest request, Channel channel, boolean isOwnUser, Executor eventLoop) {
         if (plainRequests != null && !Https.isEncrypted(channel)) {
             plainRequests.run();
         }
@@ -99,6 +105,13 @@ record Routes(
         TextResponse refusal = refusal(name, request.method());
         if (refusal != null) {
             return completed(refusal);
+        } else if (Command.named(name) == Command.CHALLENGE) {
+            return completed(TextResponse.success(Command.CHALLENGE, challenges.issue()));
+        } else if (isOwnUser || KeyChallenges.isSigned(request)) {
+            Sender ownUser = Sender.of(channel, request.headers()).asOwnUser();
+            return isOwnUser || challenges.verifies(request, (InetSocketAddress) channel.localAddress())
+                    ? dispatchCommand(name, request, parameters, ownUser, channel, eventLoop)
+                    : completed(TextResponse.failure(HttpResponseStatus.UNAUTHORIZED, name, AdminKey.REJECTED));
         }
         CompletableFuture<Sender> sender = Command.named(name).checksCredentials()
                 ? askProvider(request, channel)
@@ -158,10 +171,10 @@ record Routes(
         }
     }
 
-    /** The list can name any znode, whatever its ACL. So it needs the same permissions as a snapshot. */
+    /** The list can name any znode, whatever its ACL. So only an operator may see it. */
     private CompletableFuture<AdminHttpResponse> largestSubtrees(
             String name, HttpRequest request, Sender sender, Executor eventLoop) {
-        TextResponse denied = authorization.refusal(name, request.headers(), sender);
+        TextResponse denied = authorization.refusal(Command.LARGEST_SUBTREES, name, request.headers(), sender);
         return denied != null
                 ? completed(denied)
                 : commands.largestSubtrees()
@@ -374,7 +387,8 @@ record Routes(
         Command command = Command.named(name);
         if (command == null) {
             return TextResponse.failure(HttpResponseStatus.OK, name, "Unknown command: " + name);
-        } else if (snapshots == null && (command == Command.SNAPSHOT || command == Command.RESTORE)) {
+        } else if (snapshots == null
+                && (command == Command.SNAPSHOT || command == Command.RESTORE || command == Command.CHALLENGE)) {
             return TextResponse.failure(HttpResponseStatus.BAD_REQUEST, name, "Only the AdminServer has this command");
         } else if (command == Command.RESTORE) {
             return TextResponse.failure(

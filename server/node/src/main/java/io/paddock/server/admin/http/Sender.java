@@ -22,13 +22,15 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  *     provider was called
  * @param isConsole true if the request has the {@link #CONSOLE_HEADER}. Any sender can set that header, so this flag grants nothing.
  *     {@code paddock access} ignores the request when it drafts an access policy from the observed requests.
+ * @param isOwnUser true if the sender has signed the request with the admin key, which only the server's own user can read
  */
 public record Sender(
         InetSocketAddress address,
         InetAddress serverAddress,
         List<X509Certificate> certificates,
         List<AuthId> provided,
-        boolean isConsole) {
+        boolean isConsole,
+        boolean isOwnUser) {
 
     /** A console page sends this header to its server, and that server sends it to the other servers. */
     public static final String CONSOLE_HEADER = "x-paddock-console";
@@ -39,11 +41,15 @@ public record Sender(
     private static final InetAddress UNKNOWN = NetUtil.createInetAddressFromIpAddressString("0.0.0.0");
 
     public Sender(InetSocketAddress address, InetAddress serverAddress, List<X509Certificate> certificates) {
-        this(address, serverAddress, certificates, null, false);
+        this(address, serverAddress, certificates, null, false, false);
     }
 
     public Sender withProvided(List<AuthId> identities) {
-        return new Sender(address, serverAddress, certificates, identities, isConsole);
+        return new Sender(address, serverAddress, certificates, identities, isConsole, isOwnUser);
+    }
+
+    Sender asOwnUser() {
+        return new Sender(address, serverAddress, certificates, provided, isConsole, true);
     }
 
     public static Sender of(Channel channel, HttpHeaders headers) {
@@ -52,7 +58,8 @@ public record Sender(
                 ((InetSocketAddress) channel.localAddress()).getAddress(),
                 certificates(channel),
                 null,
-                headers.contains(CONSOLE_HEADER));
+                headers.contains(CONSOLE_HEADER),
+                false);
     }
 
     /**
@@ -85,7 +92,12 @@ public record Sender(
 
     private Sender from(InetAddress client) {
         return new Sender(
-                new InetSocketAddress(client, address.getPort()), serverAddress, certificates, provided, isConsole);
+                new InetSocketAddress(client, address.getPort()),
+                serverAddress,
+                certificates,
+                provided,
+                isConsole,
+                isOwnUser);
     }
 
     private static List<X509Certificate> certificates(Channel channel) {

@@ -79,7 +79,7 @@ final class SnapshotCommand {
 
     /** Returns the error response, or null if the snapshot may be taken. */
     private TextResponse refusal(String name, HttpHeaders headers, Sender sender) {
-        TextResponse refusal = authorization.refusal(name, headers, sender);
+        TextResponse refusal = authorization.refusal(Command.SNAPSHOT, name, headers, sender);
         if (refusal != null) {
             return refusal;
         } else if (!config.admin().snapshotAllowed()) {

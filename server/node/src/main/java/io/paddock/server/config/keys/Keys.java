@@ -375,18 +375,24 @@ public final class Keys {
     /** HTTPS clients must present a certificate. */
     public static final Key ADMIN_CLIENT_AUTH = property(Form.FLAG, "admin.needClientAuth", "false");
     /**
-     * Enables the {@code snapshot} command, the <a href="docs/operations/history.md">{@code history} commands</a> and the
-     * <a href="docs/operations/sessions.md">session commands</a>.
+     * Enables the {@code snapshot} command. <b>Set to {@code true}, it <a href="docs/operations/admin-server.md#snapshot-and-restore">admits
+     * anyone</a> while {@code /} is open</b>, as in ZooKeeper.
      */
     public static final Key ADMIN_SNAPSHOT = property(Form.FLAG, "admin.snapshot.enabled", "true");
-    /** Enables the {@code restore} command. */
+    /** Enables the {@code restore} command. <b>Set to {@code true}, it admits anyone while {@code /} is open</b>, as in ZooKeeper. */
     public static final Key ADMIN_RESTORE = property(Form.FLAG, "admin.restore.enabled", "true");
-    // Follows admin.snapshot.enabled, because operators disable that command on a port that strangers can reach.
-    /** Enables the <a href="docs/operations/maintenance.md">maintenance commands</a>. Unset: the value of {@code admin.snapshot.enabled}. */
+    // These two follow admin.snapshot.enabled, because operators disable that command on a port that strangers can
+    // reach.
+    /**
+     * Enables the <a href="docs/operations/history.md">history</a> and <a href="docs/operations/sessions.md">session commands</a>. Unset:
+     * enabled for the server's own user, and for others unless {@code admin.snapshot.enabled} is {@code false}.
+     */
+    public static final Key ADMIN_HISTORY = property(Form.FLAG, "admin.history.enabled", null);
+    /** Enables the <a href="docs/operations/maintenance.md">maintenance commands</a>. Unset: as for {@code admin.history.enabled}. */
     public static final Key ADMIN_MAINTENANCE = property(Form.FLAG, "admin.maintenance.enabled", null);
     /**
      * Enables a super user's history, session and maintenance commands <a href="docs/operations/paddock.md#run-commands-from-another-host">on the client
-     * port</a>. Unset: as on the AdminServer. {@code admin.maintenance.enabled=false} applies in any case.
+     * port</a>. Unset: as on the AdminServer. {@code false} in the two keys above applies in any case.
      */
     public static final Key ADMIN_SUPER_USER = property(Form.FLAG, "admin.superUserCommands.enabled", null);
     /** Shortest time between two restores, in ms. For snapshots the value counts as microseconds, as in ZooKeeper. */

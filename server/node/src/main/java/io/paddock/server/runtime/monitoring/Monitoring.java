@@ -18,6 +18,7 @@ import io.paddock.server.admin.http.Commands;
 import io.paddock.server.admin.http.Https;
 import io.paddock.server.admin.http.WebPages;
 import io.paddock.server.admin.jmx.ManagedServer;
+import io.paddock.server.admin.key.AdminKey;
 import io.paddock.server.clientport.WordPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Metrics;
@@ -46,6 +47,8 @@ public final class Monitoring {
     private final BackupGauges backups;
     private final HistoryService history;
     private final ClientPortCommands clientPortCommands;
+    /** Null if no other process can see the data directory. */
+    private final AdminKeyFile keyFile;
     /** Null if the AdminServer is disabled. The next two fields are also null if their feature is disabled. */
     private final AdminPort adminPort;
 
@@ -77,10 +80,11 @@ public final class Monitoring {
                 server.memory().historyBytes());
         Commands commands = new Commands(config, metrics, fourLetterWords, state);
         this.clientPortCommands = new ClientPortCommands(commands, data, history, maintenance, browsers);
+        AdminKey key = AdminKey.generate(fourLetterWords.instance());
         this.fourLetterExecutor = new FourLetterExecutor(
                 clients.policy(),
                 fourLetterWords,
-                new WordPort.AdminService(access.authenticator(), clientPortCommands::run));
+                new WordPort.AdminService(access.authenticator(), key, clientPortCommands::run));
         fourLetterWords.announceAdminRequests(
                 () -> clients.secureAddress() == null && config.tls().clientUnification()
                         ? clients.address()
@@ -115,6 +119,7 @@ public final class Monitoring {
                         config,
                         commands,
                         data,
+                        key,
                         history,
                         maintenance,
                         browsers,
@@ -124,6 +129,12 @@ public final class Monitoring {
                 : null;
         Gauges.register(server, state);
         this.backups = new BackupGauges(config.storage().dataDir(), metrics);
+        this.keyFile = server.machine().disk().isPrivate()
+                ? null
+                : new AdminKeyFile(config.storage().dataDir().resolve(AdminKey.FILE));
+        if (keyFile != null) {
+            keyFile.write(key); // Before any port opens, so that a tool finds the key of every server that responds.
+        }
     }
 
     /** Connects a user of the web console as an in-process client. */
@@ -193,6 +204,9 @@ public final class Monitoring {
             adminPort.close();
         }
         clientPortCommands.close();
+        if (keyFile != null) {
+            keyFile.delete();
+        }
         history.close();
         management.close();
     }

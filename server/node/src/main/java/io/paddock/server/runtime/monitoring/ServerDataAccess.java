@@ -5,6 +5,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.Path;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.access.Decision;
+import io.paddock.server.access.Identities;
 import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.admin.http.Sender;
 import io.paddock.server.auth.CertificateAuthenticator;
@@ -104,37 +105,56 @@ final class ServerDataAccess implements DataAccess {
     }
 
     @Override
-    public AccessResult judge(String scheme, byte[] credential, Sender sender) {
+    public AccessResult judge(String scheme, byte[] credential, Sender sender, boolean openRootSuffices) {
         Result admitted = identify(scheme, credential, sender);
         if (admitted.judgement() != AccessResult.ALLOWED) {
             return admitted.judgement();
         }
         return state.policy().admits(sender.address())
-                ? judgeByRoot(access, state, admitted.identities(), sender.isConsole())
+                ? judgeByRoot(access, state, admitted.identities(), sender.isConsole(), openRootSuffices)
                 : AccessResult.NOT_GRANTED;
     }
 
     /**
-     * Allows a caller that has all permissions on the root znode, if the access policy also allows that caller. Blocks until the replica
-     * thread has returned the root's ACL.
+     * Allows an operator: a super user, or a caller that has all permissions on a protected root. The access policy must also allow that
+     * caller. Blocks until the replica thread has returned the root's ACL.
      *
-     * <p>A server that does not have the ensemble's data yet has an empty tree, whose root has an open ACL. That server may still hold
-     * sensitive data, such as the session journal. So it allows only a caller that passes every ACL check, such as a super user.
+     * <p>A root that gives everyone all permissions says nothing about who may read the znodes that other ACLs protect. There, a grant in
+     * an enforced policy can take the place of the ACL.
+     *
+     * <p>A server that does not have the ensemble's data yet does not know the root's ACL. That server may still hold sensitive data, such
+     * as the session journal.
      */
     static AccessResult judgeByRoot(Access access, ServerState state, List<AuthId> identities, boolean isConsole) {
+        return judgeByRoot(access, state, identities, isConsole, false);
+    }
+
+    private static AccessResult judgeByRoot(
+            Access access, ServerState state, List<AuthId> identities, boolean isConsole, boolean openRootSuffices) {
+        if (Identities.isSuper(identities)) {
+            return checkPolicy(state, identities, isConsole);
+        }
         List<Acl> root = state.replica(replica ->
                 replica.hasEnsembleTree() ? replica.tree().acl(replica.tree().find(Path.ROOT)) : null);
         if (root == null) {
-            return access.rules().allows(Acl.READ_ONLY, Acl.ADMIN, identities)
-                    ? checkPolicy(state, identities, isConsole)
-                    : AccessResult.ACL_UNKNOWN;
-        }
-        for (int permission = Acl.READ; permission <= Acl.ADMIN; permission <<= 1) {
-            if (!access.rules().allows(root, permission, identities)) {
-                return AccessResult.NOT_AUTHORIZED;
-            }
+            return AccessResult.ACL_UNKNOWN;
+        } else if (!hasAllPermissions(access, root, identities)) {
+            return AccessResult.NOT_AUTHORIZED;
+        } else if (!openRootSuffices
+                && hasAllPermissions(access, root, List.of())
+                && !state.policy().selectsOperators(identities)) {
+            return AccessResult.OPEN_ROOT;
         }
         return checkPolicy(state, identities, isConsole);
+    }
+
+    private static boolean hasAllPermissions(Access access, List<Acl> acl, List<AuthId> identities) {
+        for (int permission = Acl.READ; permission <= Acl.ADMIN; permission <<= 1) {
+            if (!access.rules().allows(acl, permission, identities)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static AccessResult checkPolicy(ServerState state, List<AuthId> identities, boolean isConsole) {

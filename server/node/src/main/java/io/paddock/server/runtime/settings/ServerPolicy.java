@@ -135,6 +135,15 @@ public final class ServerPolicy implements AutoCloseable {
         }
     }
 
+    /** Returns true if the policy lets this caller {@linkplain Action#OPERATE operate} only with a grant that not everyone has. */
+    public boolean selectsOperators(List<AuthId> identities) {
+        if (file == null) {
+            return false;
+        }
+        Policy policy = policy();
+        return policy.isEnforcedFor(identities) && !policy.grantsOf(List.of()).allows(Action.OPERATE, Path.ROOT);
+    }
+
     /** Returns true if a response to this address must omit znode names. The request still succeeds, so it does not count as a refusal. */
     public boolean hidesNamesFrom(InetSocketAddress client) {
         if (file == null || policy().grantsOf(identitiesOf(client)).allows(Action.LIST_PATHS, Path.ROOT)) {

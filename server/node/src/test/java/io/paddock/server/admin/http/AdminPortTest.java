@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.key.AdminKey;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
@@ -271,6 +272,7 @@ class AdminPortTest {
                 config,
                 new Commands(config, metrics, words, server),
                 server,
+                AdminKey.generate("test"),
                 null,
                 null,
                 new BrowserGuard(config, List::of),

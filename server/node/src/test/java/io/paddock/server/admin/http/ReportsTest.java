@@ -7,6 +7,7 @@ import io.paddock.server.admin.BudgetedMap;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.ReportTooLong;
 import io.paddock.server.admin.Word;
+import io.paddock.server.admin.key.AdminKey;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
@@ -59,6 +60,7 @@ class ReportsTest {
                 config,
                 new Commands(config, metrics, words, server),
                 server,
+                AdminKey.generate("test"),
                 null,
                 null,
                 new BrowserGuard(config, List::of),

@@ -103,7 +103,7 @@ final class ScriptedServer extends EmptyServerView implements DataAccess {
     }
 
     @Override
-    public AccessResult judge(String scheme, byte[] credential, Sender sender) {
+    public AccessResult judge(String scheme, byte[] credential, Sender sender, boolean openRootSuffices) {
         String address = sender.address().getAddress().getHostAddress();
         this.credential = credential;
         boolean nobody = scheme.equals("digest") && credential.length == 0;

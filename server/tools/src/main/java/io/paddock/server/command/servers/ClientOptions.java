@@ -4,6 +4,7 @@ import io.paddock.common.TextFile;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.remote.ClientSettings;
+import io.paddock.server.remote.LocalKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,7 +42,8 @@ public class ClientOptions {
     /** Reads the client settings. Call this only once, because a file may be a pipe. */
     public ClientSettings read(Terminal terminal) throws IOException {
         return ClientSettings.read(
-                Objects.toString(clientConfiguration, null), System.getProperties(), credentials(terminal));
+                        Objects.toString(clientConfiguration, null), System.getProperties(), credentials(terminal))
+                .with(LocalKey.read(terminal.environment()));
     }
 
     /** Returns a scheme and credentials with one space between them, or an empty string. */

@@ -1,5 +1,6 @@
 package io.paddock.server.doctor.installation;
 
+import io.paddock.server.config.AdminConfig;
 import io.paddock.server.config.EnsembleConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.keys.Key;
@@ -25,6 +26,9 @@ final class ChangedDefaults {
                     Keys.ADMIN_ADDRESS,
                     "The AdminServer listens on 127.0.0.1. In ZooKeeper it listens on all interfaces.",
                     "Set admin.serverAddress=0.0.0.0 if other machines probe or scrape it, and 127.0.0.1 otherwise.");
+        }
+        if (config.admin().httpEnabled()) {
+            reportOpenRoot(config.admin(), report);
         }
         if (!config.purge().asked()) {
             note(
@@ -52,6 +56,27 @@ final class ChangedDefaults {
                         : ", replaces a silent leader after " + ensemble.leaderSilenceMs()
                                 + " ms, and keeps connections open during a leader change")
                 + ". See docs/differences.md#changed-defaults.");
+    }
+
+    private static void reportOpenRoot(AdminConfig admin, Report report) {
+        boolean snapshotDiffers = admin.snapshotAllowed() && !admin.snapshotExplicit();
+        if (snapshotDiffers || (admin.restoreAllowed() && !admin.restoreExplicit())) {
+            note(
+                    report,
+                    snapshotDiffers ? Keys.ADMIN_SNAPSHOT : Keys.ADMIN_RESTORE,
+                    "While / has an open ACL, the AdminServer's snapshot and restore need a super user, unless their key is set. ZooKeeper admits anyone.",
+                    "If a script calls them, give it a super user's credentials. To admit anyone, set admin.snapshot.enabled=true or admin.restore.enabled=true.");
+        }
+        if (admin.snapshotExplicit() || admin.restoreExplicit()) {
+            note(
+                    report,
+                    admin.snapshotExplicit() ? Keys.ADMIN_SNAPSHOT : Keys.ADMIN_RESTORE,
+                    "Because this key is set, anyone who reaches the AdminServer can "
+                            + (admin.snapshotExplicit() ? "download" : "replace")
+                            + " all znodes while / has an open ACL, as in ZooKeeper.",
+                    "Remove admin.snapshot.enabled=true and admin.restore.enabled=true, unless a script needs them. History and maintenance have"
+                            + " their own keys: admin.history.enabled and admin.maintenance.enabled.");
+        }
     }
 
     private static void reportForEnsemble(ServerConfig config, Properties properties, Report report) {

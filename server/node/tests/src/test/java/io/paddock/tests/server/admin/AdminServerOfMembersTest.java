@@ -10,6 +10,7 @@ import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.SuperUser;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ class AdminServerOfMembersTest {
     }
 
     private static ServerSetup withAdminServer(ServerSetup setup) {
-        return setup.adminServer(FreePorts.one()).config("admin.serverAddress", "127.0.0.1");
+        return setup.adminServer(FreePorts.one()).superUser().config("admin.serverAddress", "127.0.0.1");
     }
 
     @Test
@@ -88,7 +89,7 @@ class AdminServerOfMembersTest {
                         .as(field)
                         .isEqualTo(AdminHttp.fields(apaches, "leader").get(field));
             }
-            assertThat(Http.post(ours + "/restore", "Authorization", "digest any:body")
+            assertThat(Http.post(ours + "/restore", "Authorization", SuperUser.AUTH)
                             .statusCode())
                     .isEqualTo(409);
             assertThat(AdminHttp.fields(ours, "zabstate").get("myid").asInt()).isEqualTo(2);

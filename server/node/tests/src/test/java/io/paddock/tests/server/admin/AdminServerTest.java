@@ -13,6 +13,7 @@ import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.SuperUser;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -49,6 +50,7 @@ class AdminServerTest {
             ServerProcess process = ServerSetup.of(installation, directory.resolve(name))
                     .config("admin.enableServer", "true")
                     .config("admin.serverAddress", "127.0.0.1")
+                    .superUser()
                     .config("minSessionTimeout", "600000") // The client is silent while others are asked.
                     .config("maxSessionTimeout", "600000")
                     .config("admin.serverPort", Integer.toString(port))
@@ -172,7 +174,7 @@ class AdminServerTest {
     @Test
     void zooKeeperRestoresAPaddockSnapshot() throws IOException {
         HttpRequest take = HttpRequest.newBuilder(URI.create(ours.url + "/snapshot"))
-                .header("Authorization", "digest any:body")
+                .header("Authorization", SuperUser.AUTH)
                 .build();
         HttpResponse<byte[]> taken = Http.send(take, HttpResponse.BodyHandlers.ofByteArray());
         assertThat(taken.statusCode()).isEqualTo(200);
@@ -181,7 +183,7 @@ class AdminServerTest {
         try (Served other = Served.start(Installation.apache(), "restored")) {
             other.client.call(Op.CREATE, Requests.create("/later", null, 0));
             HttpRequest restore = HttpRequest.newBuilder(URI.create(other.url + "/restore"))
-                    .header("Authorization", "digest any:body")
+                    .header("Authorization", SuperUser.AUTH)
                     .header("Content-Type", "application/octet-stream")
                     .POST(HttpRequest.BodyPublishers.ofByteArray(taken.body()))
                     .build();

@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Http;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
+import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
@@ -51,7 +54,9 @@ class MemberWithoutDataTest {
             ensemble.start(LIMIT);
             ServerProcess member = ensemble.server(1);
             Path data = ensemble.directoryOf(1).resolve("data");
-            RawClient.session(member.port()).close();
+            try (RawClient client = RawClient.session(member.port())) {
+                client.ok(Op.SET_ACL, Requests.setAcl("/", List.of(new AclEntry(AclEntry.ALL, "ip", "127.0.0.1")), -1));
+            }
             ensemble.server(2).kill();
             ensemble.server(3).kill();
             eventually(LIMIT, () -> assertThat(member.ask("srvr")).contains("not currently serving"));

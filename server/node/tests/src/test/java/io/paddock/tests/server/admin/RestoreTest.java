@@ -15,6 +15,7 @@ import io.paddock.testsupport.Reply;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.SuperUser;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -51,6 +52,7 @@ class RestoreTest {
     private ServerSetup setup(Installation release, String name) throws IOException {
         return ServerSetup.of(release, directory.resolve(name))
                 .adminServer(FreePorts.one())
+                .superUser()
                 .config("admin.serverAddress", "127.0.0.1")
                 .config("admin.rateLimiterIntervalInMS", "0");
     }
@@ -70,7 +72,7 @@ class RestoreTest {
 
     private static HttpRequest.Builder request(ServerProcess server, String command) {
         return HttpRequest.newBuilder(URI.create(AdminHttp.urlOf(server) + "/" + command))
-                .header("Authorization", "digest any:body");
+                .header("Authorization", SuperUser.AUTH);
     }
 
     private static boolean has(RawClient client, String path) throws IOException {
@@ -188,7 +190,8 @@ class RestoreTest {
             return;
         }
         URI url = URI.create(AdminHttp.urlOf(server));
-        String head = "POST /commands/restore HTTP/1.1\r\nAuthorization: ip\r\nContent-Length: 100\r\n\r\n";
+        String head = "POST /commands/restore HTTP/1.1\r\nAuthorization: " + SuperUser.AUTH
+                + "\r\nContent-Length: 100\r\n\r\n";
         try (Socket socket = new Socket(url.getHost(), url.getPort())) {
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             Eventually.eventually(Duration.ofSeconds(20), () -> {

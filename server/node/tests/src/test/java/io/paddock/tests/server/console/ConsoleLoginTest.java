@@ -7,6 +7,7 @@ import io.paddock.client.AccessList;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.common.Acl;
+import io.paddock.testsupport.SuperUser;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -49,16 +50,16 @@ class ConsoleLoginTest {
 
     @Test
     void disablingTheSnapshotCommandDisablesHistoryAndIdentities() throws Exception {
-        try (ConsoleServer server = new ConsoleServer("admin.snapshot.enabled=false");
+        try (ConsoleServer server = new ConsoleServer("admin.snapshot.enabled=false", SuperUser.LINE);
                 Page page = new Page(server.url())) {
             for (String question : List.of("clients", "story", "history")) {
                 assertThat(page.ask(question, "path", "/", "id", page.session()).toString())
                         .contains("admin.snapshot.enabled=false");
             }
             for (String command : List.of("sessions", "session_journal?ids=" + page.session(), "history?path=/")) {
-                assertThat(server.http("GET /commands/" + command, "Host: localhost¶Authorization: ip"))
+                assertThat(server.http("GET /commands/" + command, "Host: localhost¶Authorization: " + SuperUser.AUTH))
                         .startsWith("HTTP/1.1 503")
-                        .contains("admin.snapshot.enabled=false");
+                        .contains("admin.history.enabled=true");
             }
         }
     }

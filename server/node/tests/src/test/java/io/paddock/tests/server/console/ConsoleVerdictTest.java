@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Program;
+import io.paddock.testsupport.SuperUser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,11 +22,12 @@ class ConsoleVerdictTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String ADMIN = "Host: localhost¶Content-Length: 0¶Authorization: ip";
+    private static final String ADMIN = "Host: localhost¶Content-Length: 0¶Authorization: " + SuperUser.AUTH;
 
     @Test
     void theConsoleAndTheCommandAgreeFromHealthToOutage(@TempDir Path directory) throws Exception {
-        try (ConsoleEnsemble ensemble = new ConsoleEnsemble(directory, 0, (server, id) -> {})) {
+        try (ConsoleEnsemble ensemble =
+                new ConsoleEnsemble(directory, 0, (server, id) -> server.set(SuperUser.KEY, SuperUser.DIGEST))) {
             agree(ensemble, "3 of 3 voters are in sync. 1 more voter may fail.");
 
             ConsoleServer.http(ensemble.adminPort(1), "POST /commands/drain", ADMIN);

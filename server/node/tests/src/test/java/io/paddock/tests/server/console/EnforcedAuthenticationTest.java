@@ -38,7 +38,10 @@ class EnforcedAuthenticationTest {
     @Test
     void enforcedDigestAuthenticationOpensTheConsoleAfterALogin() throws Exception {
         try (ConsoleServer server = new ConsoleServer(
-                        "enforce.auth.enabled=true", "enforce.auth.schemes=digest", "4lw.commands.whitelist=wchc");
+                        "enforce.auth.enabled=true",
+                        "enforce.auth.schemes=digest",
+                        "4lw.commands.whitelist=wchc",
+                        "admin.snapshot.enabled=true");
                 Page page = new Page(server.url())) {
             assertThat(page.ask("node", "path", "/").get("code").asText()).isEqualTo("NO_AUTH");
             assertThat(page.ask("activity").get("code").asText()).isEqualTo("NO_AUTH");

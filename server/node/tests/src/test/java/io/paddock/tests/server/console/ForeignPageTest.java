@@ -22,6 +22,8 @@ class ForeignPageTest {
         server = new ConsoleServer(
                 "admin.console.hosts=zk.corp.example",
                 "admin.rateLimiterIntervalInMS=0",
+                "admin.snapshot.enabled=true",
+                "admin.restore.enabled=true",
                 "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
                 "metricsProvider.httpHost=127.0.0.1",
                 "metricsProvider.httpPort=" + METRICS_PORT);

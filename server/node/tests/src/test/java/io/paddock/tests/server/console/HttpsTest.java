@@ -289,6 +289,7 @@ class HttpsTest {
                 .set("admin.enableServer", "true")
                 .set("admin.serverPort", Integer.toString(adminPort))
                 .set("admin.portUnification", "true")
+                .set("admin.snapshot.enabled", "true")
                 .set("admin.needClientAuth", "true");
         for (String prefix : List.of("ssl.", "ssl.quorum.")) {
             configuration

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.admin.Word;
 import io.paddock.server.admin.policy.PolicyStatus;
+import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import io.paddock.testsupport.Op;
@@ -123,7 +124,10 @@ class PolicyOfServerTest {
     @Test
     void theConsoleIsAuditedButAddsNothingToADraft() throws Exception {
         try (ConsoleServer server = start("mode audit\nend", "");
+                RawClient client = server.client();
                 Page page = new Page(server.url())) {
+            client.call(Op.AUTH, Requests.auth("digest", "super:test".getBytes(StandardCharsets.UTF_8)));
+            client.ok(Op.SET_ACL, Requests.setAcl("/", List.of(new AclEntry(AclEntry.ALL, "ip", "127.0.0.1")), -1));
             page.change("login", "ann:secret");
             page.change("create", "", "path", "/browsed");
             page.lines("children", "path", "/");

@@ -9,9 +9,11 @@ import io.paddock.client.AccessList;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
 import io.paddock.common.Zxid;
 import io.paddock.common.protocol.AdminRequest;
 import io.paddock.server.admin.AdminConnection;
+import io.paddock.server.admin.key.AdminKey;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
 import io.paddock.server.remote.ClientSettings;
@@ -40,7 +42,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Operators' commands over the client port. The root is open, and a server has no AdminServer unless a test enables it. */
+/**
+ * Operators' commands over the client port. The root is open, and a server has no AdminServer unless a test enables it. The caller is not
+ * the server's user, and cannot read the admin key.
+ */
 @Timeout(120)
 @Tag("long")
 class ClientPortCommandsTest {
@@ -264,6 +269,8 @@ class ClientPortCommandsTest {
         "admin.snapshot.enabled=false admin.maintenance.enabled=true, false, true",
         "admin.snapshot.enabled=false admin.superUserCommands.enabled=true, true, true",
         "admin.maintenance.enabled=false admin.superUserCommands.enabled=true, true, false",
+        "admin.snapshot.enabled=false admin.history.enabled=true, true, false",
+        "admin.history.enabled=false admin.superUserCommands.enabled=true, false, true",
         "admin.maintenance.enabled=true admin.superUserCommands.enabled=false, false, false"
     })
     void theKeysDisableTheCommands(String keys, boolean reads, boolean maintains) throws Exception {
@@ -282,7 +289,7 @@ class ClientPortCommandsTest {
         startWithAdminServer("admin.snapshot.enabled=false", "admin.superUserCommands.enabled=true");
         String url = "--server=http://127.0.0.1:" + adminPort;
 
-        assertThat(paddock(SUPER, "history", "/", url)).contains("admin.snapshot.enabled=false");
+        assertThat(paddock(SUPER, "history", "/", url)).contains("admin.history.enabled=true");
         assertThat(paddock(SUPER, "drain", url)).contains("admin.maintenance.enabled=true");
     }
 
@@ -290,6 +297,15 @@ class ClientPortCommandsTest {
     void aCommandThatReachesAnotherServerChangesNothing() throws Exception {
         startWithAdminServer();
         int other = port;
+        try (Client client = Client.open("localhost:" + port)) {
+            client.blocking()
+                    .setAcl(
+                            "/",
+                            List.of(
+                                    new Acl(Acl.ALL, new AuthId("digest", AccessList.digestId("alice", "secret"))),
+                                    new Acl(Acl.ALL, new AuthId("ip", "127.0.0.1"))),
+                            -1);
+        }
         assertThat(paddock("digest alice:secret", "undrain"))
                 .as("falls back to HTTP")
                 .startsWith("0 ");
@@ -336,6 +352,7 @@ class ClientPortCommandsTest {
                         data, port, AccessList.digestId("super", "power"), String.join("\n", lines)));
         servers.add(EmbeddedServer.start(
                 Configuration.of(config).withoutSystemProperties().set("paddock.leaderSilenceMs", "10000")));
+        Files.delete(data.resolve(AdminKey.FILE));
     }
 
     private void startWithAdminServer(String... lines) throws Exception {

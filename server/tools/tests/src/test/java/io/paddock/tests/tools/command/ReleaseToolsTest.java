@@ -8,6 +8,7 @@ import io.paddock.client.NodeData;
 import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.SuperUser;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,8 @@ class ReleaseToolsTest {
     static void start() throws IOException {
         current = Installed.below(Files.createDirectory(folder.resolve("current")));
         ensemble = TestEnsemble.ofThree(
-                Files.createDirectory(folder.resolve("servers")), setup -> setup.adminServer(FreePorts.one()));
+                Files.createDirectory(folder.resolve("servers")),
+                setup -> setup.adminServer(FreePorts.one()).superUser());
         ensemble.start(LIMIT);
         for (long sid : ensemble.sids()) {
             ensemble.server(sid).awaitLog(LIMIT, "Started AdminServer");
@@ -166,8 +168,13 @@ class ReleaseToolsTest {
 
     /** Server 1 is the local server. The JDK is the plain one, because the release's jars are not in the tests' CDS archive. */
     private static Outcome run(Path home, String command) throws IOException {
-        Map<String, String> variables =
-                Map.of("ZOOCFGDIR", ensemble.directoryOf(1).toString(), "JAVA_HOME", System.getProperty("java.home"));
+        Map<String, String> variables = Map.of(
+                "ZOO_AUTH",
+                SuperUser.AUTH,
+                "ZOOCFGDIR",
+                ensemble.directoryOf(1).toString(),
+                "JAVA_HOME",
+                System.getProperty("java.home"));
         String line = command.replaceFirst(
                 "^shell", "shell --server " + ensemble.server(1).connectString());
         return current.run(variables, home.resolve("bin/paddock"), line.split(" ", -1));

@@ -19,6 +19,7 @@ import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.SuperUser;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -95,7 +96,8 @@ class SessionSecretCommandsTest {
         ServerSetup setup = ServerSetup.of(Installation.paddock(), folder)
                 .config("sessionSecretFile", file.toString())
                 .config("audit.enable", "true")
-                .adminServer(adminPort);
+                .adminServer(adminPort)
+                .superUser();
         StringBuilder written = new StringBuilder();
         byte[] password;
         try (ServerProcess server = setup.start();
@@ -153,7 +155,8 @@ class SessionSecretCommandsTest {
         Path file = Files.writeString(folder.resolve("secret"), OLD);
         ServerSetup setup = ServerSetup.of(Installation.paddock(), folder)
                 .config("sessionSecretFile", file.toString())
-                .adminServer(FreePorts.one());
+                .adminServer(FreePorts.one())
+                .superUser();
         try (ServerProcess server = setup.start();
                 RawClient client = RawClient.session(server.port(), 20_000)) {
             server.stop();
@@ -207,7 +210,7 @@ class SessionSecretCommandsTest {
 
     /** Returns the exit code and the output. */
     private static String paddock(String command) throws InterruptedException {
-        Outcome outcome = InProcess.merged(Map.of(), command.split(" ", -1));
+        Outcome outcome = InProcess.merged(Map.of("ZOO_AUTH", SuperUser.AUTH), command.split(" ", -1));
         return outcome.exitCode() + " " + outcome.out();
     }
 }

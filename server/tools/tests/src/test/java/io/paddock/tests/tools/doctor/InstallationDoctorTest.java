@@ -143,7 +143,6 @@ class InstallationDoctorTest {
             jute.maxbuffer=5000000                  | 1 | warning no-effect .*jute.maxbuffer
             txnLogSizeLimitInKb=1024                | 0 | note data txnLogSizeLimitInKb
             flushDelay=10                           | 0 | note no-effect .*flushDelay
-            admin.enableServer=true                 | 0 | note changed-default admin.serverAddress
             """)
     void eachSettingGivesItsFinding(String line, int exitCode, String finding) throws Exception {
         Diagnosis diagnosis = Diagnosis.of(config(line));
@@ -151,6 +150,21 @@ class InstallationDoctorTest {
         if (diagnosis.findings().equals(diagnosis.entries("findings"))) {
             assertThat(diagnosis.exitCode()).isEqualTo(exitCode);
         }
+    }
+
+    @Test
+    void theAdminServersDefaultsAndAnExplicitSnapshotKeyAreNotes() throws Exception {
+        String enabled = "admin.enableServer=true";
+        Diagnosis.of(config(enabled))
+                .assertFinds(
+                        "note changed-default admin.serverAddress",
+                        "note changed-default admin.snapshot.enabled.*need a super user");
+        Diagnosis.of(config(
+                        enabled,
+                        "admin.serverAddress=127.0.0.1",
+                        "admin.snapshot.enabled=true",
+                        "admin.restore.enabled=false"))
+                .assertFinds("note changed-default admin.snapshot.enabled.*anyone .* can download");
     }
 
     @Test

@@ -306,7 +306,7 @@ class StartupDoctorTest {
                     "admin.enableServer=true",
                     "admin.serverAddress=127.0.0.1",
                     "admin.serverPort=" + taken.getLocalPort());
-            assertFinds("warning port .*in use");
+            assertFinds("warning port .*in use", "note changed-default admin.snapshot.enabled");
         }
     }
 

@@ -13,6 +13,7 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.Seeds;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.SuperUser;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,6 +90,7 @@ class HistoryModelTest {
         setup.shortLived()
                 .config("tickTime", "1000")
                 .adminServer(0)
+                .superUser()
                 .property("zookeeper.snapCount", "100")
                 .property("zookeeper.preAllocSize", "64")
                 .property("zookeeper.extendedTypesEnabled", "true")
@@ -115,7 +117,7 @@ class HistoryModelTest {
                                 || !"leader".equals(ensemble.mode(leaderId)))
                         .isTrue();
             });
-            assertThat(Run.of("", "history /app/lost --server " + leader.connectString())
+            assertThat(Run.of(SuperUser.AUTH, "history /app/lost --server " + leader.connectString())
                             .out())
                     .isEmpty();
             leader.kill();
@@ -145,7 +147,8 @@ class HistoryModelTest {
                     + ensemble.server(sid).connectString() + "," + ensemble.connectString();
             // A follower may not have logged the last write yet, and journals are written later.
             oldest = Math.min(
-                    oldest, eventually(Duration.ofSeconds(20), () -> compare(Run.of("", command), withClients)));
+                    oldest,
+                    eventually(Duration.ofSeconds(20), () -> compare(Run.of(SuperUser.AUTH, command), withClients)));
         }
         return oldest;
     }

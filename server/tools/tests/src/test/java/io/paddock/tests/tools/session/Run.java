@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.server.journal.SessionId;
 import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.Outcome;
+import io.paddock.testsupport.SuperUser;
 import java.io.IOException;
 import java.util.Map;
 
@@ -12,7 +13,7 @@ import java.util.Map;
 record Run(int exitCode, String out, String err) {
 
     static Run paddock(String... arguments) throws InterruptedException {
-        return as("", arguments);
+        return as(SuperUser.AUTH, arguments);
     }
 
     static Run as(String credentials, String... arguments) throws InterruptedException {

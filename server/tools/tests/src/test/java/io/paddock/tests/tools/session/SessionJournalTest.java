@@ -53,7 +53,8 @@ class SessionJournalTest {
     private ServerSetup paddock() {
         return setup(Installation.paddock())
                 .config("maxSessionTimeout", "60000")
-                .adminServer(0);
+                .adminServer(0)
+                .superUser();
     }
 
     private static ServerProcess awaitAdminServer(ServerProcess server) {
@@ -165,7 +166,7 @@ class SessionJournalTest {
                     new AclEntry(AclEntry.ALL, "digest", "admin:" + hashOf("admin:pw")),
                     new AclEntry(1, "world", "anyone"));
             hostile.ok(Op.SET_ACL, Requests.setAcl("/", rootAcl, -1));
-            Run refused = Run.session(id, address);
+            Run refused = Run.as("", "session", SessionId.text(id), "--server", address);
             assertThat(refused.exitCode()).isOne();
             assertThat(refused.out()).isEmpty();
             assertThat(refused.err()).contains("Not authorized");

@@ -53,7 +53,8 @@ class SessionStoryTest {
                         .config("syncLimit", "4")
                         .config("initLimit", "40")
                         .config("maxSessionTimeout", "60000")
-                        .adminServer(0));
+                        .adminServer(0)
+                        .superUser());
         network.proxyElectionConnections();
     }
 

@@ -1,0 +1,59 @@
+package io.paddock.server.admin.http;
+
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.paddock.common.protocol.AdminRequest;
+import io.paddock.server.admin.key.AdminKey;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Issues the challenges for requests that are signed with the {@link AdminKey}, and accepts each challenge once. Owned by the AdminServer's
+ * event loop.
+ *
+ * <p>Only a listening AdminServer issues these challenges. So a program that held the port before the server has none to get signed.
+ */
+final class KeyChallenges {
+
+    /** Above this number, the oldest unused challenge is dropped. */
+    static final int UNUSED_MAX = 4_096;
+
+    private static final String PREFIX = AdminKey.SCHEME + " ";
+
+    private final AdminKey key;
+    private final Set<String> unused = new LinkedHashSet<>();
+
+    KeyChallenges(AdminKey key) {
+        this.key = key;
+    }
+
+    /** Returns the response fields of the {@code challenge} command. */
+    Map<String, String> issue() {
+        if (unused.size() == UNUSED_MAX) {
+            unused.remove(unused.iterator().next());
+        }
+        String challenge = AdminKey.newChallenge();
+        unused.add(challenge);
+        return Map.of("instance", key.instance(), "challenge", challenge);
+    }
+
+    static boolean isSigned(FullHttpRequest request) {
+        return request.headers().get(HttpHeaderNames.AUTHORIZATION, "").startsWith(PREFIX);
+    }
+
+    /** Checks a request that {@link #isSigned}. The signature does not cover a body, so the request must have none. */
+    boolean verifies(FullHttpRequest request, InetSocketAddress server) {
+        String[] parts = request.headers()
+                .get(HttpHeaderNames.AUTHORIZATION)
+                .substring(PREFIX.length())
+                .split(":", -1);
+        AdminRequest signed = new AdminRequest(request.method().equals(HttpMethod.POST), request.uri());
+        return parts.length == 2
+                && unused.remove(parts[0])
+                && !request.content().isReadable()
+                && key.verifies(parts[1], parts[0], server, signed);
+    }
+}
