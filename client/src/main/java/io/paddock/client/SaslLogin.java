@@ -1,5 +1,6 @@
 package io.paddock.client;
 
+import io.paddock.common.FipsMode;
 import io.paddock.common.login.JaasLogin;
 import io.paddock.common.login.JaasSection;
 import io.paddock.common.login.SaslFailure;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The credentials with which a client authenticates each connection over SASL: a password (DIGEST-MD5) or Kerberos
- * (GSSAPI). ACLs identify the client by the scheme {@code sasl} and its user name or principal.
+ * (GSSAPI). ACLs identify the client by the scheme {@code sasl} and its user name or principal. With the property
+ * {@code zookeeper.fips-mode=true}, authentication with a password fails.
  *
  * <p>Thread-safe. Several clients may share an instance, which obtains and renews one Kerberos ticket for all of them.
  */
@@ -34,6 +36,7 @@ public final class SaslLogin {
     private final String serverPrincipal;
 
     private final boolean canonicalHostNames;
+    private final boolean fipsMode;
 
     /** The credentials that JAAS has obtained; null until first needed. Guarded by this. */
     private JaasLogin credentials;
@@ -41,7 +44,9 @@ public final class SaslLogin {
     /** The wall-clock time in ms at which the ticket is due for renewal. Written under this object's monitor, read by any thread. */
     private volatile long renewalMs = Long.MAX_VALUE;
 
-    private SaslLogin(JaasSection section, String service, String serverPrincipal, boolean canonicalHostNames) {
+    private SaslLogin(
+            JaasSection section, String service, String serverPrincipal, boolean canonicalHostNames, boolean fipsMode) {
+        this.fipsMode = fipsMode;
         this.section = section;
         this.service = service;
         this.serverPrincipal = serverPrincipal;
@@ -50,7 +55,8 @@ public final class SaslLogin {
 
     /** Returns credentials that authenticate this user with DIGEST-MD5. */
     public static SaslLogin password(String user, String password) {
-        return new SaslLogin(JaasSection.ofUser(user, password), PROTOCOL, null, true);
+        return new SaslLogin(
+                JaasSection.ofUser(user, password), PROTOCOL, null, true, fipsModeIn(System.getProperties()));
     }
 
     /**
@@ -61,7 +67,7 @@ public final class SaslLogin {
      * @throws IllegalArgumentException if the file or the section does not exist
      */
     public static SaslLogin jaas(String section) {
-        return new SaslLogin(sectionOf(section), PROTOCOL, null, true);
+        return new SaslLogin(sectionOf(section), PROTOCOL, null, true, fipsModeIn(System.getProperties()));
     }
 
     /**
@@ -69,7 +75,7 @@ public final class SaslLogin {
      * {@code zookeeper/<host of the server>}.
      */
     public SaslLogin toServer(String principal) {
-        return new SaslLogin(section, service, Objects.requireNonNull(principal), canonicalHostNames);
+        return new SaslLogin(section, service, Objects.requireNonNull(principal), canonicalHostNames, fipsMode);
     }
 
     /**
@@ -91,7 +97,12 @@ public final class SaslLogin {
                 properties.getProperty("zookeeper.server.principal"),
                 Boolean.parseBoolean(properties
                         .getProperty("zookeeper.sasl.client.canonicalize.hostname", "true")
-                        .strip())));
+                        .strip()),
+                fipsModeIn(properties)));
+    }
+
+    private static boolean fipsModeIn(Properties properties) {
+        return FipsMode.isOn(properties.getProperty(FipsMode.PROPERTY));
     }
 
     private static JaasSection sectionOf(String name) {
@@ -120,6 +131,9 @@ public final class SaslLogin {
             current = currentCredentials();
         } catch (LoginException refused) {
             throw new SaslException(refused.getMessage(), refused);
+        }
+        if (fipsMode && !current.isKerberos()) {
+            throw new SaslException(FipsMode.forbidsPasswordsIn(section.where()));
         }
         String principal = serverPrincipal;
         if (principal == null && current.isKerberos()) {

@@ -1,5 +1,6 @@
 package io.paddock.server.auth;
 
+import io.paddock.common.FipsMode;
 import io.paddock.common.login.JaasLogin;
 import io.paddock.common.login.JaasSection;
 import io.paddock.common.login.SaslFailure;
@@ -86,6 +87,9 @@ final class ClientSaslSetup {
         }
         PrincipalRules rules = rules();
         JaasLogin login = JaasLogin.open(section);
+        if (config.fipsMode() && !login.isKerberos()) {
+            throw new LoginException(FipsMode.forbidsPasswordsIn(section.where()));
+        }
         Map<String, String> users = new HashMap<>(section.users());
         if (config.superPassword() != null) {
             users.put(SUPER_USER, config.superPassword());

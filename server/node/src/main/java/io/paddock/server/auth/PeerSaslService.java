@@ -1,5 +1,6 @@
 package io.paddock.server.auth;
 
+import io.paddock.common.FipsMode;
 import io.paddock.common.login.JaasLogin;
 import io.paddock.common.login.JaasSection;
 import io.paddock.common.login.SaslFailure;
@@ -78,7 +79,7 @@ public final class PeerSaslService {
                 : null;
         PeerSaslService service = new PeerSaslService(config, renewalPauseMs, outgoingLogin, acceptor);
         try {
-            acceptor.begin(); // Detects now any error that would fail every server.
+            service.accept(); // Detects now any error that would fail every server.
         } catch (SaslException unusable) {
             logCannotAccept(SaslFailure.reason(unusable));
         }
@@ -152,8 +153,8 @@ public final class PeerSaslService {
     /** Starts the SASL exchange on an outgoing connection to the server at this host. */
     public SaslInitiator dial(String host) throws SaslException {
         if (config.fipsMode() && !outgoingLogin.isKerberos()) {
-            throw new SaslException("fips-mode=true forbids DIGEST-MD5, which "
-                    + outgoingLogin.section().where() + " uses. Set fips-mode=false, or use Kerberos");
+            throw new SaslException(
+                    FipsMode.forbidsPasswordsIn(outgoingLogin.section().where()));
         }
         renewTicketIfDue();
         String principal = config.servicePrincipal();
@@ -166,6 +167,9 @@ public final class PeerSaslService {
 
     /** Starts the SASL exchange on an incoming connection from another server. */
     public SaslExchange accept() throws SaslException {
+        if (config.fipsMode() && !acceptor.isKerberos()) {
+            throw new SaslException(FipsMode.forbidsPasswordsIn("section " + config.othersSection()));
+        }
         return acceptor.begin();
     }
 

@@ -18,6 +18,7 @@ import io.paddock.server.config.parse.Settings;
  * @param withRealm true if the ID of a Kerberos principal includes the realm
  * @param needsKerberos true if the server must not start without a Kerberos configuration
  * @param renewalPauseMsMin the minimum time between two attempts to renew a ticket
+ * @param fipsMode true if DIGEST-MD5 is forbidden
  * @param peers the settings for authentication between servers; null if that is off
  */
 public record SaslConfig(
@@ -32,6 +33,7 @@ public record SaslConfig(
         boolean withRealm,
         boolean needsKerberos,
         long renewalPauseMsMin,
+        boolean fipsMode,
         PeerSaslConfig peers) {
 
     private static final String PROVIDER = ".SASLAuthenticationProvider";
@@ -50,6 +52,7 @@ public record SaslConfig(
                 !settings.isExactly(Keys.PRINCIPAL_WITHOUT_REALM, "true"),
                 settings.flag(Keys.NEEDS_KERBEROS),
                 settings.int64(Keys.TICKET_PAUSE),
+                settings.flag(Keys.FIPS_MODE),
                 PeerSaslConfig.read(settings));
     }
 

@@ -517,7 +517,7 @@ public final class Keys {
     /** An ID in {@code sasl} ACL entries that matches every SASL user. */
     public static final Key ANY_SASL_USER = property(Form.TEXT, "letAnySaslUserDoX", null);
     /**
-     * {@code true} makes the server log an error instead of authenticating to other servers with DIGEST-MD5. It has no other effect.
+     * {@code true} forbids SASL passwords (DIGEST-MD5) for clients and servers, and names from reverse DNS in host name verification.
      * ZooKeeper's default is {@code true}.
      */
     public static final Key FIPS_MODE = property(Form.FLAG, "fips-mode", "false");

@@ -133,6 +133,19 @@ class PeerSaslTest {
     }
 
     @Test
+    void fipsModeRefusesThePasswordOfAServerWithoutFipsMode() {
+        PeerSaslConfig config =
+                new PeerSaslConfig(false, true, "Right", "QuorumServer", "zkquorum/localhost", false, true);
+        peers.logins(1, logins("Right", true))
+                .logins(3, PeerSaslService.open(config, 60_000, () -> List.of(TestPeers.LOOPBACK)));
+        PeerPort learner = peers.started(1, one);
+        peers.started(3, three).listen(true);
+        learner.dial(3);
+        one.await(Told.DialFailed.class, failed -> true);
+        assertThat(three.all(Told.Linked.class)).isEmpty();
+    }
+
+    @Test
     void aWrongPasswordFailsTheConnection() {
         peers.logins(1, logins("Wrong", true)).logins(3, logins("Right", true));
         PeerPort learner = peers.started(1, one);

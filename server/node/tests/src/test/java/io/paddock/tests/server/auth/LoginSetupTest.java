@@ -97,6 +97,16 @@ class LoginSetupTest {
     }
 
     @Test
+    void fipsModeRefusesAClientsPassword() throws IOException {
+        try (ServerProcess server = setup(Installation.underTest(), "Server { DIGEST required user_a=\"b\"; };")
+                .config("fips-mode", "true")
+                .start()) {
+            assertThat(server.log()).contains("fips-mode=true forbids DIGEST-MD5, which section Server of");
+            assertThat(saslError(server)).isEqualTo(-115);
+        }
+    }
+
+    @Test
     void authenticationWorksWithoutARestartOnceTheMissingFileAppears() throws Exception {
         try (ServerProcess server = setup(Installation.underTest(), null).start()) {
             assertThat(server.log()).contains("jaas.conf cannot be used");
