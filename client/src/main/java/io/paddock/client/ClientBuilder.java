@@ -7,11 +7,14 @@ import io.paddock.client.transport.SharedLoop;
 import io.paddock.client.transport.TlsSetup;
 import io.paddock.common.Acl;
 import io.paddock.common.tls.TlsProblem;
+import io.paddock.common.tls.TlsSettings;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,7 +45,9 @@ public final class ClientBuilder {
     private int replyBytesMax = 16 << 20;
     private ClientLoop loop;
     private boolean shortLived;
-    private ChannelSetup channelSetup = ChannelSetup.PLAIN;
+    /** Null unless the caller has chosen one. */
+    private ChannelSetup channelSetup;
+
     private SaslLogin sasl;
     private boolean followsMembers;
     private Function<String, List<Acl>> defaultAcl;
@@ -235,7 +240,8 @@ public final class ClientBuilder {
     }
 
     /**
-     * Speaks TLS with every server; default: plain TCP.
+     * Speaks TLS with every server. Without this call, the system properties decide, as in ZooKeeper's client: if
+     * {@code zookeeper.client.secure} is true, the client uses TLS with the stores in {@code zookeeper.ssl.*}.
      *
      * @throws TlsProblem if a store cannot be used; the message says which, and what to do
      */
@@ -243,28 +249,51 @@ public final class ClientBuilder {
         return channelSetup(new TlsSetup(tls.context()));
     }
 
-    /** What stands between the socket and the protocol; default: nothing. */
+    /**
+     * What stands between the socket and the protocol. {@link ChannelSetup#PLAIN} selects plain TCP despite {@code zookeeper.client.secure}.
+     * After any other setup, that property still adds TLS, unless the setup has added Netty's {@code SslHandler}.
+     */
     public ClientBuilder channelSetup(ChannelSetup setup) {
         channelSetup = Objects.requireNonNull(setup);
         return this;
     }
 
-    /** A client that begins to connect now. */
+    /**
+     * A client that begins to connect now.
+     *
+     * @throws UncheckedIOException if the system properties ask for {@linkplain #tls TLS}, but are unusable; the cause is a {@link TlsProblem}
+     */
     public Client open() {
+        ChannelSetup setup = chosenSetup();
         List<SessionListener> all = new ArrayList<>();
         for (Supplier<SessionListener> factory : listeners) {
             all.add(factory.get());
         }
         if (!followsMembers) {
-            return SessionClient.open(options(all));
+            return SessionClient.open(options(all, setup));
         }
-        MemberFollower follower = new MemberFollower(channelSetup != ChannelSetup.PLAIN);
+        MemberFollower follower = new MemberFollower(setup != ChannelSetup.PLAIN);
         all.add(follower);
-        SessionClient client = SessionClient.begin(options(all));
+        SessionClient client = SessionClient.begin(options(all, setup));
         return follower.follow(client, client::followMembers);
     }
 
-    private ClientOptions options(List<SessionListener> told) {
+    private ChannelSetup chosenSetup() {
+        if (channelSetup == ChannelSetup.PLAIN || channelSetup instanceof TlsSetup) {
+            return channelSetup;
+        }
+        ChannelSetup given = Objects.requireNonNullElse(channelSetup, ChannelSetup.PLAIN);
+        Properties system = System.getProperties();
+        try {
+            return TlsSettings.isSecureClient(system)
+                    ? new TlsSetup(Tls.ofProperties(system).context()).after(given)
+                    : given;
+        } catch (TlsProblem problem) {
+            throw new UncheckedIOException(problem.getMessage(), problem);
+        }
+    }
+
+    private ClientOptions options(List<SessionListener> told, ChannelSetup setup) {
         return new ClientOptions(
                 connectString,
                 sessionTimeout,
@@ -278,8 +307,8 @@ public final class ClientBuilder {
                 outstandingMax,
                 requestBytesMax,
                 replyBytesMax,
-                chosenLoop(),
-                channelSetup,
+                chosenLoop(setup),
+                setup,
                 sasl,
                 List.copyOf(requestListeners),
                 defaultAcl,
@@ -288,8 +317,8 @@ public final class ClientBuilder {
     }
 
     /** Null for the shared one. */
-    private ClientLoop chosenLoop() {
-        boolean needsNetty = readOnlyAllowed || channelSetup != ChannelSetup.PLAIN;
+    private ClientLoop chosenLoop(ChannelSetup setup) {
+        boolean needsNetty = readOnlyAllowed || setup != ChannelSetup.PLAIN;
         if (loop != null && loop.isLight() && needsNetty) {
             throw new IllegalArgumentException("TLS and read-only servers need a loop from ClientLoop.open(), not from"
                     + " ClientLoop.openLight()");

@@ -52,6 +52,16 @@ public final class TlsSetup implements ChannelSetup {
         pipeline.addLast(new SslHandler(context.clientEngine(host, port), handshakeExecutor), new TlsHandshake());
     }
 
+    /** Returns a setup that installs {@code first}, such as a proxy, and then TLS, unless {@code first} has its own TLS. */
+    public ChannelSetup after(ChannelSetup first) {
+        return (pipeline, host, port) -> {
+            first.install(pipeline, host, port);
+            if (pipeline.get(SslHandler.class) == null) {
+                install(pipeline, host, port);
+            }
+        };
+    }
+
     /** Reloads the stores if their files have changed and can be read. */
     private void refresh() {
         List<FileState> now = FileState.of(context.settings().files());

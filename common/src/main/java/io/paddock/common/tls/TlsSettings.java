@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -97,6 +98,15 @@ public record TlsSettings(
                 crl || ocsp,
                 ocsp,
                 supplier.isEmpty() ? null : supplier);
+    }
+
+    /** Returns the value of the client property {@code zookeeper.client.secure}. Throws for a value such as "yes", which must not mean plaintext. */
+    public static boolean isSecureClient(Properties properties) throws TlsProblem {
+        return flag(
+                "zookeeper.client.",
+                name -> properties.getProperty("zookeeper.client." + name, "").strip(),
+                "secure",
+                false);
     }
 
     /** True if incoming and outgoing connections use different stores. */

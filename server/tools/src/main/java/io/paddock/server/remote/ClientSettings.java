@@ -5,6 +5,7 @@ import io.paddock.client.ClientBuilder;
 import io.paddock.client.ConnectString;
 import io.paddock.client.SaslLogin;
 import io.paddock.client.Tls;
+import io.paddock.client.transport.ChannelSetup;
 import io.paddock.common.TextFile;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsProblem;
@@ -53,11 +54,7 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
                 throw new IOException("Cannot read the client configuration " + file + ": " + e, e);
             }
         }
-        return new ClientSettings(properties, auth, enablesTls(properties));
-    }
-
-    private static boolean enablesTls(Properties properties) {
-        return Boolean.parseBoolean(properties.getProperty(SECURE, "").strip());
+        return new ClientSettings(properties, auth, TlsSettings.isSecureClient(properties));
     }
 
     /** Returns these settings for a port with or without TLS. */
@@ -118,6 +115,8 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
                 Client.builder(connectString).sessionTimeout(SESSION_TIMEOUT).connectionWait(CONNECTION_WAIT);
         if (usesTls()) {
             builder.tls(Tls.ofProperties(properties));
+        } else {
+            builder.channelSetup(ChannelSetup.PLAIN); // These settings override the system properties.
         }
         try {
             SaslLogin.ofProperties(properties).ifPresent(builder::sasl);
@@ -137,7 +136,7 @@ public record ClientSettings(Properties properties, String auth, boolean wantsTl
     }
 
     public boolean usesTls() {
-        return enablesTls(properties);
+        return Boolean.parseBoolean(properties.getProperty(SECURE, "").strip());
     }
 
     public boolean usesSasl() {

@@ -3,6 +3,8 @@ package io.paddock.client.cli.connection;
 import io.paddock.client.SaslLogin;
 import io.paddock.client.Tls;
 import io.paddock.common.TextFile;
+import io.paddock.common.tls.TlsProblem;
+import io.paddock.common.tls.TlsSettings;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -46,10 +48,7 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
         }
         return new ClientProperties(
                 replyBytesMax(all.getProperty("jute.maxbuffer")),
-                Boolean.parseBoolean(
-                                all.getProperty("zookeeper.client.secure", "").strip())
-                        ? Tls.ofProperties(all)
-                        : null,
+                isSecure(all) ? Tls.ofProperties(all) : null,
                 credentials,
                 loginProblem);
     }
@@ -57,6 +56,14 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
     /** Returns the connection settings for sessions with the given timeout. */
     public ConnectionSettings settings(int timeoutMs, boolean readOnly) {
         return new ConnectionSettings(timeoutMs, readOnly, replyBytesMax, tls, login);
+    }
+
+    private static boolean isSecure(Properties properties) throws Unreadable {
+        try {
+            return TlsSettings.isSecureClient(properties);
+        } catch (TlsProblem problem) {
+            throw new Unreadable(problem.getMessage() + ".");
+        }
     }
 
     private static void load(String file, Properties into) throws Unreadable {

@@ -4,6 +4,7 @@ import io.paddock.client.Client;
 import io.paddock.client.ClientBuilder;
 import io.paddock.client.SaslLogin;
 import io.paddock.client.Tls;
+import io.paddock.client.transport.ChannelSetup;
 import io.paddock.common.tls.TlsProblem;
 import java.time.Duration;
 
@@ -49,6 +50,6 @@ public record ConnectionSettings(
             String[] parts = auth.strip().split("\\s+", 2);
             builder.auth(parts[0], parts.length > 1 ? parts[1] : "");
         }
-        return tls == null ? builder : builder.tls(tls);
+        return tls == null ? builder.channelSetup(ChannelSetup.PLAIN) : builder.tls(tls);
     }
 }

@@ -82,6 +82,32 @@ class ClientPortCommandsTest {
         assertThat(paddock("", "drain", settings)).startsWith("1 ").contains("only from a super user");
     }
 
+    /** A tool may choose a plaintext port, such as a local one, although its JVM flags enable TLS. */
+    @Test
+    void theSettingsForAPlaintextPortOverrideTheSystemProperty() throws Exception {
+        start();
+        System.setProperty("zookeeper.client.secure", "true");
+        try (Client client = ClientSettings.read(null, System.getProperties(), "")
+                .forPort(false)
+                .builder("localhost:" + port, problem -> {})
+                .open()) {
+            assertThat(client.blocking().exists("/")).isPresent();
+        } finally {
+            System.clearProperty("zookeeper.client.secure");
+        }
+    }
+
+    @Test
+    void aMisspeltSecureFlagDoesNotMeanPlaintext() throws Exception {
+        start();
+        Path settings = Files.writeString(folder.resolve("client.properties"), "zookeeper.client.secure=yes");
+
+        assertThat(paddock(SUPER, "drain", "--client-configuration=" + settings))
+                .startsWith("1 ")
+                .contains("zookeeper.client.secure", "yes");
+        assertThat(isDrained(port)).isFalse();
+    }
+
     @Test
     void anAnonymousAndAnOrdinaryClientAreRefusedEachCommand() throws Exception {
         start("skipACL=yes");
