@@ -82,6 +82,15 @@ class ServerConfigReaderTest {
                 .containsExactly(text);
     }
 
+    @Test
+    void anEnabledAuditLogWithACustomLoggerIsRefused() throws IOException {
+        ConfigResult result = read(SMALLEST + "audit.enable=true\naudit.impl.class=a.B\n");
+        assertThat(result).isInstanceOf(ConfigResult.Refused.class);
+        assertThat(result.problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.sentence()).contains("audit.impl.class=a.B"));
+    }
+
     /** Without TTL nodes the setting means nothing, in the original too. */
     @Test
     void ttlNodesOfRelease353AreRefusedWhereTheyWouldBeRemoved() throws IOException {

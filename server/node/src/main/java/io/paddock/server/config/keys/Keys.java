@@ -453,7 +453,7 @@ public final class Keys {
     public static final Key PAUSE_WARN = file(Form.LONG, "jvm.pause.warn-threshold.ms", "10000");
     /** Enables the <a href="docs/operations/monitoring.md#audit-log">audit log</a>. */
     public static final Key AUDIT_ENABLED = property(Form.FLAG, "audit.enable", "false");
-    /** Custom audit loggers are not supported. */
+    /** Custom audit loggers are not supported. With one and {@code audit.enable=true}, the server refuses to start. */
     public static final Key AUDIT_CLASS =
             property(Form.TEXT, "audit.impl.class", "org.apache.zookeeper.audit.Slf4jAuditLogger");
 
