@@ -53,7 +53,7 @@ def trial(ensemble: Ensemble) -> None:
         return "cd /tmp; " + manual.block("start/trial.md", containing).replace(":2181", f":{ensemble.security.port}")
 
     host.run(manual.adapt(step("> member.cfg"), {"ssh zk1.example.com": "eval", "/opt/zookeeper": "/opt/paddock"}))
-    host.run(step("trial init")).has("observer 253", "clientAuth=need").lacks("Plaintext")
+    host.run(step("trial init")).has("observer 127", "clientAuth=need").lacks("Plaintext")
     host.run(step('paddock-trial" start'))
     wait_until(lambda: host.succeeds(step("trial report")), "the report finds no problem")
     host.run(step("trial report"), codes=(0, 3)).has("^VERIFIED")

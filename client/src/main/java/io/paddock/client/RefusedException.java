@@ -73,7 +73,8 @@ public sealed class RefusedException extends DidNotHappenException
     static String reason(ErrorCode error) {
         return switch (error) {
             case NO_CHILDREN_FOR_EPHEMERALS -> "an ephemeral znode cannot have children";
-            case NOT_READ_ONLY -> "the server has no quorum and serves reads only";
+            case NOT_READ_ONLY ->
+                "the server serves only reads, because it has no quorum or has refuseClientWrites=true";
             case INVALID_ACL -> "the access control list is empty or names an unknown identity";
             case QUOTA_EXCEEDED -> "the quota would be exceeded";
             case NO_WATCHER -> "there is no such watch";

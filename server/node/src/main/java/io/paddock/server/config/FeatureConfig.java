@@ -13,6 +13,7 @@ import io.paddock.server.config.parse.Settings;
  * @param ttlNodes TTL nodes may be created
  * @param enforceQuota hard quotas refuse
  * @param readOnlyMode a member that lost its quorum serves reads
+ * @param refusesWrites the server refuses the writes of its own clients
  * @param containerSweepMs period of the search for containers and TTL nodes to delete
  * @param containerDeletionsPerMinuteMax most deletions of that search
  * @param containerNeverUsedMs a container that never had a child goes after this time; 0 keeps it
@@ -22,6 +23,7 @@ public record FeatureConfig(
         boolean enforceQuota,
         boolean reconfig,
         boolean readOnlyMode,
+        boolean refusesWrites,
         long containerSweepMs,
         int containerDeletionsPerMinuteMax,
         long containerNeverUsedMs,
@@ -36,6 +38,7 @@ public record FeatureConfig(
                 settings.flag(Keys.ENFORCE_QUOTA),
                 settings.flag(Keys.RECONFIG_ENABLED),
                 settings.flag(Keys.READ_ONLY_MODE),
+                settings.flag(Keys.REFUSE_WRITES),
                 settings.int64(Keys.CONTAINER_INTERVAL),
                 settings.int32(Keys.CONTAINER_RATE),
                 settings.int64(Keys.CONTAINER_NEVER_USED),

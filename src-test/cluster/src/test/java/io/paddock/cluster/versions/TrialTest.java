@@ -91,6 +91,38 @@ class TrialTest {
         }
     }
 
+    /** These members take negative session IDs for TTLs. The operator removes that setting from the observer, as {@code init} advises. */
+    @Test
+    @Tag("long")
+    void theObserverWritesOnlyOnRequestAndLeavesNoLock() throws Exception {
+        startPair(
+                Installation.apache(),
+                setup -> setup.property("zookeeper.extendedTypesEnabled", "true")
+                        .property("zookeeper.emulate353TTLNodes", "true"));
+        assertThat(trial.init(ensemble, address(LEADER)).expectExit(3)).contains("Paddock refuses these settings");
+        trial.edit(text -> text.replace("emulate353TTLNodes=true", ""));
+        trial.start();
+        try (Client member = Client.open(address(LEADER))) {
+            try (RawClient client = RawClient.session(trial.port())) {
+                assertThat(client.call(Op.CREATE, Requests.create("/lock", new byte[0], 0))
+                                .err())
+                        .isEqualTo(ErrorCode.NOT_READ_ONLY.code());
+                client.ok(Op.GET_CHILDREN, Requests.read("/", false));
+            }
+            assertThat(member.blocking().getChildren("/").names()).containsExactly("zookeeper");
+
+            trial.stop();
+            trial.edit(text -> text.replace("refuseClientWrites=true", "refuseClientWrites=false"));
+            trial.start();
+            try (Client client = Client.open(trial.address())) {
+                client.blocking().create(NewNode.ephemeral("/lock"));
+            }
+            eventually(
+                    LIMIT,
+                    () -> assertThat(member.blocking().getChildren("/").names()).containsExactly("zookeeper"));
+        }
+    }
+
     /** The server logs nothing about such a difference, because it cannot tell it from the overlap of a snapshot. */
     @ParameterizedTest(name = "{0}")
     @MethodSource(Versions.UNDER_TEST)
@@ -130,8 +162,9 @@ class TrialTest {
                 OrderedWriter atFollower = new OrderedWriter(address(2), "/follower", PAUSE);
                 OrderedWriter atLeader = new OrderedWriter(address(LEADER), "/leader", PAUSE)) {
             String members = member.blocking().getConfig().text();
-            assertThat(trial.init(ensemble, ensemble.connectString()).expectExit(0))
-                    .contains("observer 253 of the voters [1, 2, 3]", "Plaintext port: " + trial.address())
+            assertThat(trial.init(ensemble, ensemble.connectString(), "--allow-writes")
+                            .expectExit(0))
+                    .contains("observer 127 of the voters [1, 2, 3]", "Plaintext port: " + trial.address())
                     .doesNotContain("Warning");
             trial.start();
             try (OrderedWriter atObserver = new OrderedWriter(trial.address(), "/observer", PAUSE)) {
@@ -163,7 +196,7 @@ class TrialTest {
 
     private void sendFailingRequests() throws IOException {
         try (RawClient client = RawClient.session(trial.port())) {
-            assertThat(client.session().id() >>> 56).isEqualTo(253);
+            assertThat(client.session().id() >>> 56).isEqualTo(127);
             client.call(Op.GET_DATA, Requests.read("/missing", false));
             client.call(Op.CREATE, Requests.create("/observer", new byte[0], 0));
             client.call(
@@ -186,7 +219,7 @@ class TrialTest {
     void theObserverNeverCountsAsAFollowerAcrossAReconfigAndRestarts(Installation zooKeeper) throws Exception {
         create(zooKeeper, setup -> setup.reconfigurable().keepConfiguration());
         ensemble.startLedByTheThird(LIMIT);
-        trial.init(ensemble, ensemble.connectString()).expectExit(0);
+        trial.init(ensemble, ensemble.connectString(), "--allow-writes").expectExit(0);
         trial.start();
         expectLearners(2, 3);
 
@@ -198,7 +231,7 @@ class TrialTest {
             String members = client.blocking()
                     .reconfig(Reconfiguration.incremental(lines, List.of()))
                     .text();
-            assertThat(members).doesNotContain("server.253");
+            assertThat(members).doesNotContain("server.127");
             expectObserving();
 
             trial.stop();
@@ -244,7 +277,8 @@ class TrialTest {
             List.of("enableSasl", "learnerRequireSasl", "serverRequireSasl")
                     .forEach(key -> setup.config("quorum.auth." + key, "true"));
         });
-        assertThat(trial.init(ensemble, address(1)).expectExit(0)).contains("Required authentication: sasl");
+        assertThat(trial.init(ensemble, address(1), "--allow-writes").expectExit(0))
+                .contains("Required authentication: sasl");
         trial.start();
 
         try (RawClient anonymous = RawClient.session(trial.port())) {
@@ -283,7 +317,12 @@ class TrialTest {
         List<String> lines = new ArrayList<>(List.of("zookeeper.client.secure=true"));
         stores("zookeeper.ssl.", app, trusted).forEach((key, value) -> lines.add(key + "=" + value));
         Path properties = Files.write(directory.resolve("client.properties"), lines);
-        assertThat(trial.init(ensemble, "localhost:" + tlsPorts.get(0), "--client-configuration", properties)
+        assertThat(trial.init(
+                                ensemble,
+                                "localhost:" + tlsPorts.get(0),
+                                "--allow-writes",
+                                "--client-configuration",
+                                properties)
                         .expectExit(0))
                 .contains("TLS port: 127.0.0.1:" + trial.tlsPort() + ", clientAuth=need")
                 .doesNotContain("Plaintext");

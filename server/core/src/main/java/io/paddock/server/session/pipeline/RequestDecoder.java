@@ -131,7 +131,7 @@ public final class RequestDecoder {
         } else if (type == null || type.kind() == OpCode.Kind.INTERNAL) {
             request.connection().closingFor(DisconnectCause.INVALID_REQUEST);
             request.decide(ErrorCode.UNIMPLEMENTED, -1, true);
-        } else if (mode == ServingMode.READ_ONLY && needsLeader(type)) {
+        } else if (isRefusedInThisMode(type)) {
             request.decide(ErrorCode.NOT_READ_ONLY, Request.ZXID_OF_TREE, false);
         } else if (type.kind() == OpCode.Kind.WRITE) {
             request.markAsWrite();
@@ -142,12 +142,14 @@ public final class RequestDecoder {
         }
     }
 
-    /**
-     * Returns true if a read-only server must refuse the operation. Closing a session is allowed, because such a server has only local
-     * sessions.
-     */
-    private static boolean needsLeader(OpCode type) {
-        return type == OpCode.SYNC || (type.kind() == OpCode.Kind.WRITE && type != OpCode.CLOSE_SESSION);
+    /** A client may always close its session. In read-only mode that needs no leader, because all sessions are local. */
+    private boolean isRefusedInThisMode(OpCode type) {
+        boolean writes = type.kind() == OpCode.Kind.WRITE && type != OpCode.CLOSE_SESSION;
+        return switch (mode) {
+            case STANDALONE, ENSEMBLE -> false;
+            case NO_WRITES -> writes;
+            case READ_ONLY -> writes || type == OpCode.SYNC;
+        };
     }
 
     private String decodeAuth(Connection connection, int xid, WireInput in) {

@@ -6,6 +6,8 @@ public enum ServingMode {
     STANDALONE,
     /** The server is part of a quorum. A sync goes to the leader. */
     ENSEMBLE,
+    /** Like {@link #ENSEMBLE}, but the server refuses its clients' writes. Sessions and syncs still go to the leader. */
+    NO_WRITES,
     /** The server has no quorum. It accepts only read-only clients, and refuses writes and syncs. */
     READ_ONLY
 }

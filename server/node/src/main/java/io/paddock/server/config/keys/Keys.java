@@ -51,6 +51,8 @@ public final class Keys {
     public static final Key LOCAL_SESSIONS_UPGRADE = file(Form.FLAG, "localSessionsUpgradingEnabled", "false");
     /** Serves reads without a quorum, in <a href="docs/concepts/consistency.md#read-only-mode">read-only mode</a>. */
     public static final Key READ_ONLY_MODE = bare(Form.FLAG, "readonlymode.enabled", "false");
+    /** Refuses the writes of this server's own clients with {@code NotReadOnly}. {@code paddock trial init} sets it for its observer. */
+    public static final Key REFUSE_WRITES = property(Form.FLAG, "refuseClientWrites", "false");
     /**
      * Number of client I/O threads, at least 1 if it is set. Unset: half of the processors. These threads also do the work of ZooKeeper's
      * worker threads, so remove a small value that was chosen for ZooKeeper.

@@ -179,9 +179,7 @@ final class ClientLimits {
                 memory.listingCacheBytes(),
                 ResponseLimits.LOCKED_VISITS_MAX,
                 new SharedPool(memory.deferredReadBytes()));
-        ServingMode mode = readOnly
-                ? ServingMode.READ_ONLY
-                : config.ensemble() == null ? ServingMode.STANDALONE : ServingMode.ENSEMBLE;
+        ServingMode mode = readOnly ? ServingMode.READ_ONLY : modeWithQuorum();
         return () -> {
             Tuning now = tuning;
             return new ShardOptions(
@@ -189,7 +187,7 @@ final class ClientLimits {
                     now.int32(Tunable.SESSION_TIMEOUT_MAX),
                     mode,
                     hasLocalSessions(),
-                    mode == ServingMode.ENSEMBLE,
+                    !readOnly && config.ensemble() != null,
                     config.access().eagerAclCheck(),
                     () -> space.get().allowsOnlyDeletes(),
                     () -> space.get().isLogScarce(),
@@ -203,6 +201,13 @@ final class ClientLimits {
                             clientMemory, orNoLimit(config.limits().clients().watchesPerSession())),
                     keeper);
         };
+    }
+
+    private ServingMode modeWithQuorum() {
+        if (config.features().refusesWrites()) {
+            return ServingMode.NO_WRITES;
+        }
+        return config.ensemble() == null ? ServingMode.STANDALONE : ServingMode.ENSEMBLE;
     }
 
     private RequestThrottleOptions throttle(Tuning now) {

@@ -22,8 +22,16 @@ import java.util.regex.Pattern;
  *
  * @param host the address at which other servers reach the observer
  * @param port the first of {@link #PORTS} consecutive ports
+ * @param forwardsWrites true if the observer's clients may change the ensemble's data
  */
-record ObserverConfig(MemberSettings member, Ensemble members, long id, String host, int port, Path directory) {
+record ObserverConfig(
+        MemberSettings member,
+        Ensemble members,
+        long id,
+        String host,
+        int port,
+        Path directory,
+        boolean forwardsWrites) {
 
     static final String LOOPBACK = "127.0.0.1";
 
@@ -76,6 +84,7 @@ record ObserverConfig(MemberSettings member, Ensemble members, long id, String h
         own.put(Keys.PEER_TYPE, "observer");
         own.put(Keys.RECONFIG_ENABLED, false);
         own.put(Keys.STANDALONE_ENABLED, false);
+        own.put(Keys.REFUSE_WRITES, !forwardsWrites);
         own.put(Keys.DATA_DIR, directory.resolve("data"));
         own.put(Keys.PURGE_INTERVAL, 1);
         if (!hasTlsPort() || hasPublicPlaintextPort()) {

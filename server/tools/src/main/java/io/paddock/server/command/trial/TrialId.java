@@ -11,8 +11,11 @@ import java.io.IOException;
  */
 final class TrialId {
 
-    /** Session IDs that begin with 255 mark containers and TTL znodes, and some ZooKeeper releases also reserve 254. */
-    private static final int MAX = 253;
+    /**
+     * A higher ID makes the session IDs negative. With {@code emulate353TTLNodes}, ZooKeeper takes a negative owner for a TTL, so the
+     * session's ephemeral znodes would outlive it. The limit always applies, because the trial sees the settings of only one member.
+     */
+    private static final int MAX = 127;
 
     /**
      * The minimum distance from every member's ID, unless the user passes {@code --id}. It leaves IDs free for members that join during the

@@ -62,6 +62,9 @@ final class TrialInit implements Subcommand {
     @Option(names = "--host", paramLabel = "HOST", description = "Opens the election port on this address.")
     String host = ObserverConfig.LOOPBACK;
 
+    @Option(names = "--allow-writes", description = "Forwards clients' writes, which change the real ensemble.")
+    boolean allowWrites;
+
     @Override
     public Exit run(Terminal terminal) throws IOException, InterruptedException {
         if (Platform.WINDOWS) {
@@ -82,7 +85,7 @@ final class TrialInit implements Subcommand {
                 .filter(Objects::nonNull)
                 .toList();
         directory.write(
-                new ObserverConfig(member, members, id, host, port, directory.path()),
+                new ObserverConfig(member, members, id, host, port, directory.path(), allowWrites),
                 new TrialDirectory.Addresses(addresses, found.settings().usesTls()));
         terminal.println(
                 "Wrote " + directory.path() + " for observer " + id + " of the voters " + members.voters() + ".");
@@ -160,5 +163,6 @@ final class TrialInit implements Subcommand {
         }
         List<String> schemes = config.access().options().enforcedSchemes();
         terminal.println("Required authentication: " + (schemes.isEmpty() ? "none" : String.join(" or ", schemes)));
+        terminal.println("Writes: " + (config.features().refusesWrites() ? "refused" : "forwarded to the ensemble"));
     }
 }

@@ -181,7 +181,7 @@ final class TrialReport {
         row("Refused", refused.isEmpty() ? "nothing" : refused);
         if (!refused.isEmpty()) {
             warnings.add(
-                    "Clients were refused. Check whether ZooKeeper refuses them too. docs/operations/reference.md explains these counters.");
+                    "Clients were refused. Check whether ZooKeeper refuses them too. Without --allow-writes, refused_other includes every write. docs/operations/reference.md explains these counters.");
         }
     }
 

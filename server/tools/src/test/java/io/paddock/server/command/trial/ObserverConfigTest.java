@@ -35,6 +35,7 @@ class ObserverConfigTest {
                 dataLogDir=/member/log\r
                 clientPort=2181
                 reconfigEnabled=true
+                refuseClientWrites=false
                 dynamicConfigFile=/member/zoo.cfg.dynamic.100000000
                 quorumListenOnAllIPs=true
                 admin.serverAddress=0.0.0.0
@@ -51,7 +52,8 @@ class ObserverConfigTest {
 
         assertThat(keys(observer))
                 .containsEntry("reconfigEnabled", "false")
-                .containsEntry("server.253", "127.0.0.1:2173:2174:observer")
+                .containsEntry("refuseClientWrites", "true")
+                .containsEntry("server.127", "127.0.0.1:2173:2174:observer")
                 .containsEntry("server.2", "h2:2888:3888:participant")
                 .containsEntry("clientPort", "2171")
                 .containsEntry("clientPortAddress", "127.0.0.1")
@@ -84,7 +86,7 @@ class ObserverConfigTest {
             throws IOException {
         MemberSettings member = member(lines == null ? "" : lines.replace(',', '\n'), JAVA);
         Ensemble members = EnsembleText.read("server.1=h1:2888:3888" + (client == null ? "" : client));
-        Properties keys = keys(new ObserverConfig(member, members, 253, "127.0.0.1", 2171, directory));
+        Properties keys = keys(new ObserverConfig(member, members, 127, "127.0.0.1", 2171, directory, false));
 
         assertThat(keys.get("clientPortAddress")).isEqualTo(plain ? "127.0.0.1" : null);
         assertThat(keys.get("secureClientPortAddress")).isEqualTo(tls ? "127.0.0.1" : null);
@@ -118,13 +120,14 @@ class ObserverConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1 2 3          | 253
-            251 252 253    | 235
-            1 2 509        | 237
-            1001 1002 1003 | 253
-            1 2 255        | 239
+            1 2 3          | 127
+            125 126 127    | 109
+            1 2 383        | 111
+            1001 1002 1003 | 127
+            1 2 129        | 113
             """)
-    void theIdIsBelow254AndFarFromTheLowestBytesOfAllMembers(String ids, long chosen) throws IOException {
+    void theIdKeepsSessionIdsPositiveAndIsFarFromTheLowestBytesOfAllMembers(String ids, long chosen)
+            throws IOException {
         assertThat(TrialId.choose(members(ids))).isEqualTo(chosen);
     }
 
@@ -132,12 +135,12 @@ class ObserverConfigTest {
     void aChosenIdMustBeSafeToo() {
         Ensemble members = members("1 2 300");
         assertThat(TrialId.check(100, members)).isEqualTo(100);
-        for (long id : new long[] {0, 2, 44, 254}) {
+        for (long id : new long[] {0, 2, 44, 128, 253}) {
             assertThatThrownBy(() -> TrialId.check(id, members)).isInstanceOf(UsageError.class);
         }
-        assertThatThrownBy(() -> TrialInit.requireReachable(members, 253, "127.0.0.1"))
+        assertThatThrownBy(() -> TrialInit.requireReachable(members, 127, "127.0.0.1"))
                 .hasMessageContainingAll("Server 300 has a higher ID", "--host");
-        TrialInit.requireReachable(members, 253, "trial.example.com");
+        TrialInit.requireReachable(members, 127, "trial.example.com");
     }
 
     @Test
@@ -162,7 +165,7 @@ class ObserverConfigTest {
 
     private ObserverConfig observer(String config, String commandLine) throws IOException {
         Ensemble members = members("1 2 3").withVersion(1L << 32);
-        return new ObserverConfig(member(config, commandLine), members, 253, "127.0.0.1", 2171, directory);
+        return new ObserverConfig(member(config, commandLine), members, 127, "127.0.0.1", 2171, directory, false);
     }
 
     private static Ensemble members(String ids) {

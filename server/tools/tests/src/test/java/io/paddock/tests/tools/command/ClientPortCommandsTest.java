@@ -3,6 +3,7 @@ package io.paddock.tests.tools.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.paddock.client.AccessList;
@@ -106,6 +107,16 @@ class ClientPortCommandsTest {
                 .startsWith("1 ")
                 .contains("zookeeper.client.secure", "yes");
         assertThat(isDrained(port)).isFalse();
+    }
+
+    @Test
+    void aStandaloneServerThatRefusesWritesStillServesSyncs() throws Exception {
+        start("refuseClientWrites=true");
+        try (Client client = Client.open("localhost:" + port)) {
+            client.blocking().sync("/");
+            assertThatThrownBy(() -> client.blocking().create(NewNode.persistent("/a")))
+                    .hasMessageContaining("refuseClientWrites");
+        }
     }
 
     @Test
