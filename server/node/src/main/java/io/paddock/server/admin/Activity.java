@@ -51,6 +51,7 @@ public final class Activity {
         private void add(Sample sample) {
             amounts.merge(sample.measure(), sample.perSecond(), Double::sum);
             sessions.add(sample.asked().session());
+            below |= sample.asked().isShortened();
         }
 
         private void add(Sum other) {

@@ -4,6 +4,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The requests that clients sent to this server during the last minute.
@@ -13,6 +14,20 @@ import java.util.List;
  * @param totals the totals since the server started
  */
 public record ActivityView(List<Sample> samples, List<Slow> slow, Totals totals) {
+
+    /** Returns the same requests with the paths that the function returns: each path itself, or an ancestor. */
+    public ActivityView withPaths(UnaryOperator<Path> shorten) {
+        return new ActivityView(
+                samples.stream()
+                        .map(each -> new Sample(
+                                each.measure(), each.perSecond(), each.asked().withPath(shorten)))
+                        .toList(),
+                slow.stream()
+                        .map(each ->
+                                new Slow(each.asked().withPath(shorten), each.bytes(), each.ms(), each.answeredMs()))
+                        .toList(),
+                totals);
+    }
 
     /** The quantity by which activity is ranked. */
     public enum Measure {
@@ -37,8 +52,19 @@ public record ActivityView(List<Sample> samples, List<Slow> slow, Totals totals)
      *
      * @param type null for an unknown request type
      * @param path null if the request has no path
+     * @param isShortened true if the request was for a descendant of the path
      */
-    public record RequestSummary(InetSocketAddress client, long session, OpCode type, Path path) {}
+    public record RequestSummary(InetSocketAddress client, long session, OpCode type, Path path, boolean isShortened) {
+
+        public RequestSummary(InetSocketAddress client, long session, OpCode type, Path path) {
+            this(client, session, type, path, false);
+        }
+
+        private RequestSummary withPath(UnaryOperator<Path> shorten) {
+            Path shown = path == null ? null : shorten.apply(path);
+            return shown == null || shown.equals(path) ? this : new RequestSummary(client, session, type, shown, true);
+        }
+    }
 
     /**
      * A sampled request.

@@ -165,8 +165,7 @@ public record AdminClient(
      * Otherwise returns null. Servers without the {@code challenge} command respond with an error field.
      */
     private AdminRoute signedHttp() throws IOException {
-        AdminKey key = localKey.key();
-        if (key == null || routes.size() > 1 || !(routes.get(0) instanceof HttpRoute http)) {
+        if (localKey.keys().isEmpty() || routes.size() > 1 || !(routes.get(0) instanceof HttpRoute http)) {
             return null;
         }
         Map<String, Object> fields;
@@ -175,7 +174,8 @@ public record AdminClient(
         } catch (AdminRoute.Unusable e) {
             return null; // The request without a signature reports the problem.
         }
-        return key.instance().equals(fields.get("instance")) && fields.get("challenge") instanceof String challenge
+        AdminKey key = localKey.of(fields.get("instance"));
+        return key != null && fields.get("challenge") instanceof String challenge
                 ? http.signedWith(key, challenge)
                 : null;
     }

@@ -48,7 +48,7 @@ record AdminTarget(Member member, LocalConfig local) {
                     new ClientPortRoute(tlsAddress == null ? member.address() : tlsAddress, kerberosHost(), chosen);
             routes.add(prefersHttp ? 1 : 0, clientPort);
             if (settings.localKey().belongsTo(member)) {
-                signed = clientPort.signedWith(settings.localKey().key());
+                signed = clientPort.signedWith(settings.localKey().of(member.instance()));
             }
         }
         return new AdminClient(

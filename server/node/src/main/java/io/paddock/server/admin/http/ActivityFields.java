@@ -81,6 +81,7 @@ public final class ActivityFields {
         fields.put("operation", String.valueOf(slow.asked().type()));
         fields.put(
                 "path", slow.asked().path() == null ? null : slow.asked().path().toString());
+        fields.put("below_path", slow.asked().isShortened());
         fields.put("bytes", slow.bytes());
         fields.put("address", slow.asked().client().getAddress().getHostAddress());
         fields.put("session_id", slow.asked().session());

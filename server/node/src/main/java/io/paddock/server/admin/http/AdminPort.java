@@ -21,6 +21,7 @@ import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.Maintenance;
 import io.paddock.server.admin.history.HistoryService;
 import io.paddock.server.admin.key.AdminKey;
+import io.paddock.server.admin.key.KeyChallenges;
 import io.paddock.server.config.AdminConfig;
 import io.paddock.server.config.BindFailure;
 import io.paddock.server.config.ServerConfig;

@@ -3,6 +3,7 @@ package io.paddock.server.admin.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.http.DataAccess.AccessResult;
 import io.paddock.server.config.AdminConfig.CommandSwitch;
 import io.paddock.server.config.ServerConfig;
@@ -121,6 +122,18 @@ public final class Authorization {
                     : data.judgeListing(null, null, client);
         }
         return refusal(command, name, result);
+    }
+
+    /** Returns the activity without the znode names that the ACLs hide from the sender. */
+    ActivityView visibleTo(HttpHeaders headers, Sender sender, ActivityView activity) {
+        if (onClientPort || sender.isOwnUser()) {
+            return activity;
+        }
+        Sender client = sender.behindProxy(headers, config.access());
+        Check<ActivityView> filter = (scheme, credential, from) -> data.visibleTo(scheme, credential, from, activity);
+        ActivityView visible =
+                headers.contains(HttpHeaderNames.AUTHORIZATION) ? withCredentials(filter, headers, client, null) : null;
+        return visible == null ? filter.of(null, null, client) : visible;
     }
 
     /** The client port serves whitelisted four-letter commands without authentication. */

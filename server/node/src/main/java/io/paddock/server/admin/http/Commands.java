@@ -49,7 +49,6 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
         Map<String, Object> fields = new LinkedHashMap<>();
         switch (command) {
             case ACCESS -> fields.putAll(AccessCommand.run(server.policyView(), parameters));
-            case ACTIVITY -> fields.putAll(ActivityFields.of(server.activity(), parameters));
             case CONFIGURATION -> fields.putAll(configuration());
             case CONNECTION_STAT_RESET -> server.resetConnections();
             case CONNECTIONS -> {
@@ -103,7 +102,8 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
             case WATCHES -> fields.put("session_id_to_watched_paths", server.watches());
             case WATCHES_BY_PATH -> fields.put("path_to_session_ids", server.watchesByPath());
             case ZABSTATE -> fields.putAll(zabState());
-            case CHALLENGE,
+            case ACTIVITY,
+                    CHALLENGE,
                     DRAIN,
                     HISTORY,
                     HISTORY_EXPORT,

@@ -1,6 +1,7 @@
 package io.paddock.server.admin.http;
 
 import io.paddock.common.AuthId;
+import io.paddock.server.admin.ActivityView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,6 +60,12 @@ public interface DataAccess {
 
     /** Decides whether the access policy lets the sender see the znode paths that other clients use. The scheme may be null. */
     AccessResult judgeListing(String scheme, byte[] credential, Sender sender);
+
+    /**
+     * Hides the znode names that the ACLs do not let the sender list, unless the sender has all permissions on a protected root. The scheme
+     * may be null. Waits for the thread that owns the tree.
+     */
+    ActivityView visibleTo(String scheme, byte[] credential, Sender sender, ActivityView activity);
 
     /** Returns the identities that a client port would give the sender for its certificate; empty if there are none. */
     List<AuthId> certificateIdentities(Sender sender);

@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.Maintenance;
 import io.paddock.server.admin.MaintenanceCommands;
@@ -18,6 +19,7 @@ import io.paddock.server.admin.MaintenanceFailure;
 import io.paddock.server.admin.ReportTooLong;
 import io.paddock.server.admin.history.HistoryService;
 import io.paddock.server.admin.key.AdminKey;
+import io.paddock.server.admin.key.KeyChallenges;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -158,6 +160,10 @@ record Routes(
                         .whenCompleteAsync((response, failure) -> {}, eventLoop);
             } else if (command == Command.LARGEST_SUBTREES) {
                 return largestSubtrees(name, request, sender, eventLoop);
+            } else if (command == Command.ACTIVITY) {
+                ActivityView visible = authorization.visibleTo(
+                        request.headers(), sender, commands.server().activity());
+                return completed(TextResponse.success(command, ActivityFields.of(visible, parameters)));
             } else if (command.showsIdentities()) {
                 return readSessions(command, request, parameters, sender)
                         .whenCompleteAsync((response, failure) -> {}, eventLoop);

@@ -6,6 +6,7 @@ import io.paddock.common.Path;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.access.Decision;
 import io.paddock.server.access.Identities;
+import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.admin.http.Sender;
 import io.paddock.server.auth.CertificateAuthenticator;
@@ -19,6 +20,7 @@ import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.runtime.settings.Access;
 import io.paddock.server.runtime.settings.ServerPolicy;
 import io.paddock.server.session.pipeline.Authenticator;
+import io.paddock.server.tree.Tree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -178,6 +180,30 @@ final class ServerDataAccess implements DataAccess {
                         && state.policy().allows(Action.LIST_PATHS, identities, sender.isConsole())
                 ? AccessResult.ALLOWED
                 : AccessResult.NOT_GRANTED;
+    }
+
+    @Override
+    public ActivityView visibleTo(String scheme, byte[] credential, Sender sender, ActivityView activity) {
+        return visibleTo(access, state, identify(scheme, credential, sender).identities(), activity);
+    }
+
+    /** Does not consult the access policy, which has already let the caller list paths. Blocks until the replica thread has responded. */
+    static ActivityView visibleTo(Access access, ServerState state, List<AuthId> identities, ActivityView activity) {
+        if (Identities.isSuper(identities)) {
+            return activity;
+        }
+        return state.replica(replica -> {
+            if (!replica.hasEnsembleTree()) {
+                return activity.withPaths(path -> Path.ROOT);
+            }
+            Tree tree = replica.tree();
+            List<Acl> root = tree.acl(tree.find(Path.ROOT));
+            if (hasAllPermissions(access, root, identities) && !hasAllPermissions(access, root, List.of())) {
+                return activity;
+            }
+            VisiblePaths visible = new VisiblePaths(tree, acl -> access.rules().allows(acl, Acl.READ, identities));
+            return activity.withPaths(visible::shorten);
+        });
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.paddock.server.admin.http;
 
 import io.paddock.common.AuthId;
+import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.ConnectionView;
 import io.paddock.server.admin.EmptyServerView;
 import io.paddock.server.admin.Mode;
@@ -146,6 +147,11 @@ final class ScriptedServer extends EmptyServerView implements DataAccess {
 
     private RuntimeException busy() {
         return failure;
+    }
+
+    @Override
+    public ActivityView visibleTo(String scheme, byte[] credential, Sender sender, ActivityView activity) {
+        return activity;
     }
 
     @Override

@@ -143,6 +143,36 @@ class AdminAuthorizationTest {
     }
 
     @Test
+    void activityNamesOnlyTheZnodesThatTheCallerCanList() throws Exception {
+        start("");
+        try (Client client =
+                Client.builder(server.connectString()).auth("digest", "ann:pw").open()) {
+            for (String parent : List.of("/open", "/secret", "/deleted")) {
+                List<Acl> acl = parent.equals("/open") ? Acl.OPEN : List.of(ANN_ALL);
+                client.blocking().create(NewNode.persistent(parent).acl(acl));
+                client.blocking().create(NewNode.persistent(parent + "/name"));
+            }
+            client.blocking().deleteRecursive("/deleted");
+        }
+        for (String credentials : List.of("ip", "digest super:wrong", "not a header")) {
+            assertThat(http("activity", credentials))
+                    .contains("/open/name", "/secret", "/deleted")
+                    .doesNotContain("/secret/name", "/deleted/name");
+        }
+        assertThat(Http.get(url("activity")).body()).contains("/open/name").doesNotContain("/secret/name");
+        assertThat(paddock(Map.of(), "sessions --paths --server " + url("")))
+                .contains("/secret and below")
+                .doesNotContain("/secret/name");
+        assertThat(http("activity", ANN)).contains("/secret/name").doesNotContain("/deleted/name");
+        assertThat(http("activity", SuperUser.AUTH)).contains("/secret/name", "/deleted/name");
+        assertThat(asOwnUser("sessions --paths")).contains("/secret/name", "/deleted/name");
+
+        setRoot(List.of(new Acl(Acl.ALL, new AuthId("ip", "127.0.0.1"))));
+        assertThat(http("activity", "ip")).contains("/secret/name");
+        assertThat(http("activity", ANN)).doesNotContain("/open", "/secret");
+    }
+
+    @Test
     void withTheImagesDefaultsHistoryNeedsNoSnapshotCommand() throws Exception {
         start("admin.snapshot.enabled=false\nadmin.restore.enabled=false\nadmin.history.enabled=true");
 

@@ -1,10 +1,9 @@
-package io.paddock.server.admin.http;
+package io.paddock.server.admin.key;
 
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.paddock.common.protocol.AdminRequest;
-import io.paddock.server.admin.key.AdminKey;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -16,22 +15,22 @@ import java.util.Set;
  *
  * <p>Only a listening AdminServer issues these challenges. So a program that held the port before the server has none to get signed.
  */
-final class KeyChallenges {
+public final class KeyChallenges {
 
     /** Above this number, the oldest unused challenge is dropped. */
-    static final int UNUSED_MAX = 4_096;
+    private static final int UNUSED_MAX = 4_096;
 
     private static final String PREFIX = AdminKey.SCHEME + " ";
 
     private final AdminKey key;
     private final Set<String> unused = new LinkedHashSet<>();
 
-    KeyChallenges(AdminKey key) {
+    public KeyChallenges(AdminKey key) {
         this.key = key;
     }
 
     /** Returns the response fields of the {@code challenge} command. */
-    Map<String, String> issue() {
+    public Map<String, String> issue() {
         if (unused.size() == UNUSED_MAX) {
             unused.remove(unused.iterator().next());
         }
@@ -40,12 +39,12 @@ final class KeyChallenges {
         return Map.of("instance", key.instance(), "challenge", challenge);
     }
 
-    static boolean isSigned(FullHttpRequest request) {
+    public static boolean isSigned(FullHttpRequest request) {
         return request.headers().get(HttpHeaderNames.AUTHORIZATION, "").startsWith(PREFIX);
     }
 
     /** Checks a request that {@link #isSigned}. The signature does not cover a body, so the request must have none. */
-    boolean verifies(FullHttpRequest request, InetSocketAddress server) {
+    public boolean verifies(FullHttpRequest request, InetSocketAddress server) {
         String[] parts = request.headers()
                 .get(HttpHeaderNames.AUTHORIZATION)
                 .substring(PREFIX.length())
