@@ -37,6 +37,7 @@ def install(ns):
     client, prometheus = ensemble.client(), Prometheus(ns)
     expect("Mode: " in ns.sh("kubectl exec paddock-0 -- zkServer.sh status"), "status shows no mode")
     expect("paddock-replica" in ns.sh("kubectl exec paddock-0 -- jstack 1 | grep paddock-"), "jstack shows no server")
+    ns.sh("kubectl exec paddock-0 -- paddock history / --limit 1")  # The server's user needs no setting and no password.
     for pod in ensemble.pods():
         log = ns.server_log(pod)
         expect("Reading configuration from" in log, f"the log of {pod} lacks its start")

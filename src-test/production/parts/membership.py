@@ -35,6 +35,8 @@ def standalone(ensemble: Ensemble) -> None:
     ensemble.shell("create /standalone kept", via="zk4")
     # Here / is still open, and that must not admit an ordinary client.
     ensemble.paddock("drain", via="zk4", on="batch", codes=(1,)).has("super user")
+    host.run("curl -s -H 'Authorization: ip' '127.0.0.1:8080/commands/history?path=/standalone'").has('"error" ?: ?"').lacks("kept")
+    host.run("bin/paddock history /standalone").has("kept")
     host.run(f"kill {pid}")
     wait_until(lambda: not host.succeeds(f"kill -0 {pid}"), "the server has exited")
 

@@ -78,6 +78,9 @@ class ZkEnsembleScriptTest {
                         .contains("Quorum: 3 of 3 voters in sync", ": following server, 0 transactions behind")
                         .contains("Mode: follower, Epoch: 1, Leading server: ", ", Behind: 0 transactions\n"));
 
+        Outcome sessions = InProcess.merged(Map.of("PADDOCK_CONFIG", home + "/zoo.cfg"), "sessions");
+        assertThat(sessions.exitCode()).as("all servers admit their user: %s", sessions.out()).isZero();
+
         assertThat(inProcess("status").exitCode()).isZero();
         assertThat(ensemble("stop", "2").out()).isEqualTo("Server 2: Stopping zookeeper ... STOPPED\n");
         eventually(
