@@ -1,6 +1,7 @@
 package io.paddock.server.storage.history;
 
 import io.paddock.common.Path;
+import io.paddock.common.Zxid;
 import io.paddock.server.storage.history.HistoryPage.Gap;
 import io.paddock.server.storage.history.ZnodeChange.State;
 import io.paddock.server.txn.Txn;
@@ -21,6 +22,13 @@ public final class HistorySearch {
     private final RetainedLogs logs;
     private final List<ZnodeChange> changes = new ArrayList<>();
     private final BitSet unrelatedLogs = new BitSet();
+
+    /** Null if the user may see all changes. */
+    private final ReadableChanges readable;
+
+    /** Selects the changes that the search has not examined yet. */
+    private HistoryQuery rest;
+
     private LiveEphemerals ephemerals;
     private long pageBytes;
     private long transactions;
@@ -28,35 +36,47 @@ public final class HistorySearch {
     /** Null until the page is full. */
     private Position next;
 
-    private HistorySearch(HistorySource source, HistoryQuery query, RetainedLogs logs) {
+    private HistorySearch(HistorySource source, HistoryQuery query, ReadAccess access, RetainedLogs logs)
+            throws IOException {
         this.source = source;
         this.query = query;
+        this.rest = query;
         this.logs = logs;
+        this.readable = access == null ? null : new ReadableChanges(source, logs, query, access);
     }
 
+    /** Searches all changes, whatever their ACLs. */
     public static HistoryPage run(HistorySource source, HistoryQuery query) throws IOException {
+        return run(source, query, null);
+    }
+
+    /**
+     * Searches the changes that {@link ReadableChanges} allows. The caller must not show {@link HistoryPage#transactions} to a restricted
+     * user, because that number depends on the hidden changes.
+     *
+     * @param access null if the user may see all changes
+     */
+    public static HistoryPage run(HistorySource source, HistoryQuery query, ReadAccess access) throws IOException {
         try (RetainedLogs logs = new RetainedLogs(source)) {
-            return new HistorySearch(source, query, logs).page();
+            return new HistorySearch(source, query, access, logs).page();
         }
     }
 
     private HistoryPage page() throws IOException {
         int log = logs.logOf(query.before().zxid());
-        while (log >= logs.oldest() && next == null && ephemerals == null) {
-            long counted = logs.transactions();
-            NewestMatches matches = newMatches();
-            logs.scan(log, query.before().zxid(), matches);
-            unrelatedLogs.set(log, !matches.metPath());
-            if (matches.metUnlistedClose()) {
-                counted = logs.transactions();
-                matches = scanFromOldest(log);
+        while (log >= oldestLog() && next == null) {
+            NewestMatches matches = findMatches(log);
+            boolean hasOlderLogs = ephemerals == null && log > oldestLog();
+            if (readable == null) {
+                addMatches(matches, hasOlderLogs);
+            } else if (!addReadableMatches(matches)) {
+                continue;
             }
-            transactions += logs.transactions() - counted;
-            addMatches(matches, ephemerals == null && log > logs.oldest());
-            if (next == null
-                    && ephemerals == null
-                    && log > logs.oldest()
-                    && logs.bytesRead() > source.pageReadBytes()
+            if (ephemerals != null) {
+                break;
+            } else if (next == null
+                    && hasOlderLogs
+                    && hasReadEnough()
                     && logs.firstZxid(log) < query.before().zxid()) {
                 next = new Position(logs.firstZxid(log), 0);
             }
@@ -70,53 +90,110 @@ public final class HistorySearch {
                 .filter(gap -> gap.before() > visibleFrom
                         && gap.after() < query.before().zxid())
                 .toList();
+        List<String> warnings = new ArrayList<>(ephemerals == null ? List.of() : ephemerals.warnings(from));
+        if (next == null && oldestLog() > logs.oldest()) {
+            warnings.add("Only an operator can search the changes before zxid "
+                    + Zxid.toHex(logs.firstZxid(oldestLog())) + ", because checking their ACLs would take too long.");
+        }
         List<ZnodeChange> complete = new PreviousStates(source, logs, query, unrelatedLogs).addTo(changes);
-        return new HistoryPage(
-                complete, next, oldest, gaps, ephemerals == null ? List.of() : ephemerals.warnings(from), transactions);
+        return new HistoryPage(complete, next, oldest, gaps, warnings, transactions);
+    }
+
+    private int oldestLog() {
+        return readable == null ? logs.oldest() : Math.max(logs.oldest(), readable.oldestLog());
+    }
+
+    private boolean hasReadEnough() {
+        return logs.bytesRead() + logs.snapshots().bytesRead() > source.pageReadBytes();
+    }
+
+    /** The result also covers all older logs if {@link #ephemerals} is not null afterwards. */
+    private NewestMatches findMatches(int log) throws IOException {
+        long counted = logs.transactions();
+        NewestMatches matches = newMatches();
+        if (ephemerals == null) { // Otherwise the rest can end before this log, which would then look unrelated.
+            logs.scan(log, rest.before().zxid(), matches);
+            unrelatedLogs.set(log, !matches.metPath());
+        }
+        if (matches.metUnlistedClose() || ephemerals != null) {
+            counted = logs.transactions();
+            matches = scanFromOldest(log);
+        }
+        transactions += logs.transactions() - counted;
+        return matches;
     }
 
     private NewestMatches newMatches() {
-        return new NewestMatches(query, query.limit() - changes.size(), source.pageBytes());
+        int limit = readable == null ? query.limit() - changes.size() : ReadableChanges.BATCH_CHANGES;
+        return new NewestMatches(rest, readable, limit, source.pageBytes());
     }
 
     /** Scans the logs from oldest to newest, because only that order reveals which ephemerals a session had when it closed. */
     private NewestMatches scanFromOldest(int newestLog) throws IOException {
         NewestMatches matches = newMatches();
         boolean started = false;
-        for (int log = logs.oldest(); log <= newestLog; log++) {
+        for (int log = oldestLog(); log <= newestLog; log++) {
             if (!started) {
                 matches = newMatches();
-                ephemerals = new LiveEphemerals(query, logs.snapshots(), source.memoryBytes(), matches);
+                ephemerals = new LiveEphemerals(rest, logs.snapshots(), source.memoryBytes(), matches);
                 ephemerals.onGap(logs.firstZxid(log));
             }
-            started = logs.scan(log, query.before().zxid(), ephemerals);
+            started = logs.scan(log, rest.before().zxid(), ephemerals);
         }
         return matches;
     }
 
     private void addMatches(NewestMatches matches, boolean hasOlderLogs) throws IOException {
-        Iterator<LoggedChange> found = matches.newestFirst();
+        Iterator<LoggedChange> found = matches.newestFirst().iterator();
         Position last = null;
         while (found.hasNext() && pageBytes <= source.pageBytes()) {
             LoggedChange match = found.next();
-            last = new Position(match.zxid, match.index);
-            Txn txn = logs.read(match);
-            if (txn != null) {
-                add(match, last, txn);
-            }
+            last = match.position();
+            add(match);
         }
-        boolean full = changes.size() == query.limit() || pageBytes > source.pageBytes();
-        if (found.hasNext() || matches.hasDropped() || (full && hasOlderLogs)) {
+        if (found.hasNext() || matches.hasDropped() || (isFull() && hasOlderLogs)) {
             next = last;
         }
     }
 
-    private void add(LoggedChange match, Position position, Txn txn) throws IOException {
+    /**
+     * Returns false if the same log has further matches. Hidden changes must not decide where a page ends. So a full page always has a
+     * successor, and a page ends at a hidden change only after a whole batch and the read limit are used up.
+     */
+    private boolean addReadableMatches(NewestMatches matches) throws IOException {
+        List<LoggedChange> found = matches.newestFirst();
+        int checked = readable.beginBatch(found);
+        for (LoggedChange match : found.subList(0, checked)) {
+            if (readable.allows(match)) {
+                add(match);
+                if (isFull()) {
+                    next = match.position();
+                    return true;
+                }
+            }
+        }
+        if (checked == found.size() && !matches.hasDropped()) {
+            return true;
+        }
+        rest = query.continueAt(found.get(checked - 1).position());
+        next = hasReadEnough() ? rest.before() : null;
+        return false;
+    }
+
+    private boolean isFull() {
+        return changes.size() == query.limit() || pageBytes > source.pageBytes();
+    }
+
+    private void add(LoggedChange match) throws IOException {
+        Txn txn = logs.read(match);
+        if (txn == null) {
+            return;
+        }
         State after = State.of(txn, Long.MAX_VALUE);
         Path path = pathOf(txn);
         pageBytes += CHANGE_BYTES + path.length() + after.heapBytes();
         changes.add(new ZnodeChange(
-                position,
+                match.position(),
                 match.timeMs,
                 match.session,
                 Operation.of(match.type),

@@ -29,6 +29,11 @@ public record HistorySource(
         return Math.min(1 << 30, 2048 * pageBytes());
     }
 
+    /** Returns the total size of the newest logs that a user with restricted {@link ReadAccess} may search. */
+    long restrictedLogBytes() {
+        return 4 * pageReadBytes();
+    }
+
     /** Returns the size limit for a page's paths, values and ACLs. The formatted page is several times larger. */
     long pageBytes() {
         return Math.min(4 << 20, memoryBytes / 8);

@@ -30,6 +30,9 @@ final class LoggedChange {
     /** The path of an ephemeral that was deleted with its session. Such a change has no body. Null for other changes. */
     Path ephemeral;
 
+    /** The path of a copy, if {@link NewestMatches} was asked to keep it. Otherwise null. */
+    Path keptPath;
+
     /** Holds the path, which is the first field of every body. Valid only during a call of the {@link ChangeVisitor}. */
     byte[] bytes;
 
@@ -57,6 +60,10 @@ final class LoggedChange {
         bodyOffset = other.bodyOffset;
         bodyLength = other.bodyLength;
         ephemeral = other.ephemeral;
+    }
+
+    Position position() {
+        return new Position(zxid, index);
     }
 
     /** Returns the path. May be called only from the visitor. */

@@ -4,8 +4,10 @@ import io.paddock.common.Path;
 import io.paddock.server.storage.history.ZnodeChange.Mode;
 import io.paddock.server.txn.Txn;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -18,6 +20,10 @@ final class NewestMatches implements ChangeVisitor {
     private static final int OWNER_BYTES = 120;
 
     private final HistoryQuery query;
+
+    /** Null if the user may see all changes. */
+    private final ReadableChanges readable;
+
     private final int limit;
     private final long pathBytesMax;
     private final ArrayDeque<LoggedChange> matches = new ArrayDeque<>();
@@ -28,7 +34,8 @@ final class NewestMatches implements ChangeVisitor {
     private boolean metPath;
     private boolean metUnlistedClose;
 
-    NewestMatches(HistoryQuery query, int limit, long pathBytesMax) {
+    NewestMatches(HistoryQuery query, ReadableChanges readable, int limit, long pathBytesMax) {
+        this.readable = readable;
         this.query = query;
         this.limit = limit;
         this.pathBytesMax = pathBytesMax;
@@ -42,9 +49,12 @@ final class NewestMatches implements ChangeVisitor {
         metPath = true;
         if ((!query.routine() && isRoutine(change)) || !query.accepts(change)) {
             return;
+        } else if (readable != null && !readable.mayAllow(change)) {
+            return;
         }
         LoggedChange copy = matches.size() == limit ? dropOldest() : new LoggedChange();
         copy.copyFrom(change);
+        copy.keptPath = readable == null ? null : change.path();
         matches.add(copy);
         pathBytes += bytesOf(copy);
         while (pathBytes > pathBytesMax && matches.size() > 1) {
@@ -97,8 +107,10 @@ final class NewestMatches implements ChangeVisitor {
         return dropped;
     }
 
-    Iterator<LoggedChange> newestFirst() {
-        return matches.descendingIterator();
+    List<LoggedChange> newestFirst() {
+        List<LoggedChange> list = new ArrayList<>(matches);
+        Collections.reverse(list);
+        return list;
     }
 
     private LoggedChange dropOldest() {
@@ -109,6 +121,7 @@ final class NewestMatches implements ChangeVisitor {
     }
 
     private static int bytesOf(LoggedChange change) {
-        return change.ephemeral == null ? 0 : change.ephemeral.length();
+        Path path = change.keptPath != null ? change.keptPath : change.ephemeral;
+        return path == null ? 0 : path.length();
     }
 }

@@ -32,8 +32,6 @@ import java.util.TreeMap;
  */
 final class PreviousStates {
 
-    private static final int FILTER_BITS = 1 << 18;
-
     private enum Part {
         VALUE,
         ACL,
@@ -103,8 +101,7 @@ final class PreviousStates {
 
     private final Map<Path, Map<Part, Queue>> wanted = new HashMap<>();
 
-    /** The hashes of the wanted paths. They let the scan skip other paths without allocating an object. */
-    private final BitSet filter = new BitSet(FILTER_BITS);
+    private final PathFilter filter = new PathFilter();
 
     /** Once this many log bytes have been read, the lookup switches to a snapshot, which is then faster. */
     private final long readBytesEnd;
@@ -178,7 +175,7 @@ final class PreviousStates {
         for (int i = newestFirst.size() - 1; i >= 0; i--) {
             Lookup lookup = newestFirst.get(i);
             Path path = lookup.change.path();
-            filter.set(hash(path.utf8(), 0, path.length()));
+            filter.add(path);
             wanted.computeIfAbsent(path, first -> new TreeMap<>())
                     .computeIfAbsent(lookup.part, first -> new Queue())
                     .lookups
@@ -280,16 +277,8 @@ final class PreviousStates {
     }
 
     private Map<Part, Queue> wantedAt(byte[] bytes, int from, int length) {
-        return query.covers(bytes, from, length) && filter.get(hash(bytes, from, length))
+        return query.covers(bytes, from, length) && filter.mayContain(bytes, from, length)
                 ? wanted.get(Path.ofUtf8(Arrays.copyOfRange(bytes, from, from + length)))
                 : null;
-    }
-
-    private static int hash(byte[] bytes, int from, int length) {
-        int hash = 0;
-        for (int i = from; i < from + length; i++) {
-            hash = 31 * hash + bytes[i];
-        }
-        return (hash ^ (hash >>> 16)) & (FILTER_BITS - 1);
     }
 }

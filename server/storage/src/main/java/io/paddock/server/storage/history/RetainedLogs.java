@@ -101,6 +101,23 @@ final class RetainedLogs implements Closeable {
         return oldest;
     }
 
+    /** Returns the number after that of the newest log. */
+    int count() {
+        return logs.size();
+    }
+
+    /** Returns the oldest log that has at most this size together with all newer logs. The newest log always qualifies. */
+    int oldestWithin(long bytesMax) throws IOException {
+        long bytes = 0;
+        for (int log = logs.size() - 1; log >= 0 && open(log); log--) {
+            bytes += openFile.size();
+            if (bytes > bytesMax) {
+                return Math.min(log + 1, logs.size() - 1);
+            }
+        }
+        return oldest;
+    }
+
     /** Returns the zxid and time of the oldest transaction, or null if there is no log. */
     HistoryPage.Oldest oldestTransaction() {
         return oldest < logs.size() ? new HistoryPage.Oldest(firstZxid(oldest), logs.get(oldest).firstTimeMs) : null;

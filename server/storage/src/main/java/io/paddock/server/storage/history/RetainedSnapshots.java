@@ -22,6 +22,7 @@ final class RetainedSnapshots {
     private final List<SnapshotFile> files;
 
     private final Map<SnapshotFile, Long> newestChanges = new HashMap<>();
+    private long bytesRead;
 
     RetainedSnapshots(HistorySource source) throws IOException {
         this.source = source;
@@ -44,6 +45,20 @@ final class RetainedSnapshots {
                 .filter(own -> own >= zxid)
                 .min()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns the zxid of the newest snapshot before this zxid, or -1. */
+    long newestBefore(long zxid) {
+        return files.stream()
+                .mapToLong(SnapshotFile::zxid)
+                .filter(own -> own < zxid)
+                .max()
+                .orElse(-1);
+    }
+
+    /** Returns about the number of bytes that all scans have read. */
+    long bytesRead() {
+        return bytesRead;
     }
 
     /**
@@ -102,7 +117,7 @@ final class RetainedSnapshots {
     /** Returns null if the file is corrupt or was purged. The caller must then discard what the visitor has seen. */
     SnapshotScan.Zxids scan(SnapshotFile file, SnapshotScan.Visitor visitor) {
         try {
-            return SnapshotScan.run(source.disk(), file, source.onRead(), visitor);
+            return SnapshotScan.run(source.disk(), file, source.onRead().andThen(bytes -> bytesRead += bytes), visitor);
         } catch (IOException unusable) {
             return null;
         }

@@ -30,10 +30,10 @@ final class LogBuilder {
     static final long MEMORY_BYTES = 32 << 20;
 
     final SimDisk disk = new SimDisk(1);
+    final Tree tree = new Tree(1);
     long session = 7;
     long zxid;
 
-    private final Tree tree = new Tree(1);
     private final List<LoggedTxn> unwritten = new ArrayList<>();
 
     LogBuilder() throws IOException {
