@@ -205,9 +205,12 @@ async function runImport(exported, root, overwrite, progress, signal) {
   progress('Raising sequence counters and versions');
   const notRaised = await raiseNumbers(numbers, bodyBytesMax, signal);
   const advance = counterAdvancer(progress, signal);
-  const counters = [...warnings, ...await advancePastNames(persistent, root, advance), ...await advanceNotRaised(notRaised, advance)];
+  const tooLow = [...await advancePastNames(persistent, root, advance), ...await advanceNotRaised(notRaised, advance)];
+  const mayRepeat = exported.gapAfter !== null || tooLow.some(([, , isNoSequence]) => !isNoSequence);
+  const counters = [...warnings, ...tooLow];
   const ephemerals = all.length - persistent.length;
   return [
+    mayRepeat && el('p', { className: 'problem' }, 'The import is incomplete: sequence numbers or versions can repeat.'),
     el('p', {}, summary(), ephemerals > 0 && ` Skipped ${counted(ephemerals, 'ephemeral znode', 'ephemeral znodes')}.`),
     gapWarning(exported.gapAfter, root),
     counts.refused > 0 && el('p', { className: 'problem' }, `Not imported: ${znodes(counts.refused)}.`),
@@ -243,11 +246,11 @@ async function advanceNotRaised(entries, advance) {
       [path, `The ${dataVersion ? 'data version' : 'sequence counter'} stays below ${dataVersion ?? nextSequence}, so numbers can repeat. ${reason}`]);
 }
 
-/** Returns the parents whose counter stays too low, each with the reason. */
+/** Returns the parents whose counter stays too low, each with the reason, and with true if the file shows that the names are not sequential. */
 async function advancePastNames(imported, root, advance) {
   // A name far above the file's own counter is no sequence number. It may be a hash.
   const hasCounters = imported.some(({ nextSequence }) => nextSequence !== 0);
   const jobs = await advance(numbersByParent(imported.filter(({ path }) => path !== '/').map(({ path }) => join(root, path))));
   return jobs.filter(({ failure, far }) => failure || (far && !hasCounters)).map(({ path, failure, far }) =>
-    [path, failure ? `A sequential create may fail, because the sequence counter cannot be advanced: ${failure}` : far]);
+    [path, failure ? `A sequential create may fail, because the sequence counter cannot be advanced: ${failure}` : far, hasCounters]);
 }
