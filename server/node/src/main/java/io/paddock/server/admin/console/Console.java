@@ -6,11 +6,6 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.paddock.common.Acl;
-import io.paddock.common.CreateMode;
-import io.paddock.common.Path;
-import io.paddock.common.protocol.SetAcl;
-import io.paddock.common.protocol.SetData;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.admin.console.members.Caller;
@@ -30,7 +25,6 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Metrics;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -69,6 +63,8 @@ public final class Console implements WebPages {
     private final PageFiles files = new PageFiles();
     private final ConsoleSessions sessions;
     private final ServerFields server;
+    private final Permissions permissions;
+    private final Background background = new Background();
     private final Login login;
     private final EnsembleReports reports;
     private final EnsembleHealth health;
@@ -100,7 +96,7 @@ public final class Console implements WebPages {
         this.sessions = new ConsoleSessions(connector, System::nanoTime);
         OtherMembers others = new OtherMembers(config, server, tls);
         this.server = new ServerFields(config, metrics, server, others);
-        Background background = new Background();
+        this.permissions = permissions;
         this.login = new Login(permissions, background);
         MemberQueries members =
                 new MemberQueries(others, config.admin().commandUrl(), https == null ? null : https.tls());
@@ -227,6 +223,9 @@ public final class Console implements WebPages {
                                 parameters.path(),
                                 List.of(parameters.text("names", "").split("/", -1)));
             case "node" -> requireSession(session).node(parameters.path());
+            case "child-acl" ->
+                Edits.childAcl(requireSession(session).requests(), parameters.path())
+                        .thenApply(acl -> Map.of("acl", NodeFields.acl(acl)));
             case "subtrees" -> {
                 ConsoleSession requester = requireSession(session);
                 yield server.largestSubtrees().thenComposeAsync(requester::readable, channel.eventLoop());
@@ -251,21 +250,13 @@ public final class Console implements WebPages {
         } else if (!session.isLoggedIn()) {
             throw new Refusal(HttpResponseStatus.UNAUTHORIZED, "LOGIN", "Log in before you change something.");
         }
+        Edits edits = new Edits(session.requests(), permissions, session.user(permissions), background, eventLoop);
         return switch (endpoint) {
-            case "create" -> {
-                String acl = parameters.text("acl", "");
-                yield session.create(
-                        parameters.path(),
-                        body,
-                        acl.isEmpty() ? Acl.OPEN : NodeFields.readAcl(acl),
-                        mode(parameters.text("mode", "persistent")));
-            }
-            case "data" -> session.update(new SetData(parameters.path(), body, parameters.number("version", -1)));
-            case "acl" ->
-                session.update(new SetAcl(
-                        parameters.path(),
-                        NodeFields.readAcl(new String(body, StandardCharsets.UTF_8)),
-                        parameters.number("version", -1)));
+            case "create" -> edits.create(parameters, body);
+            case "data" -> edits.setData(parameters, body);
+            case "acl" -> edits.setAcl(parameters, text(body));
+            case "deletable" -> edits.checkDelete(parameters, text(body));
+            case "delete" -> edits.delete(parameters, text(body));
             case "import" ->
                 new ImportBatch(
                                 session.requests(),
@@ -275,11 +266,6 @@ public final class Console implements WebPages {
             case "sequence" ->
                 SequenceCounter.advance(
                         session.requests(), parameters.path(), parameters.number("steps", 0), importBytesMax);
-            case "delete" ->
-                session.delete(new String(body, StandardCharsets.UTF_8)
-                        .lines()
-                        .map(Path::of)
-                        .toList());
             default -> throw unknown(endpoint);
         };
     }
@@ -295,13 +281,8 @@ public final class Console implements WebPages {
         return session;
     }
 
-    private static CreateMode mode(String name) {
-        for (CreateMode mode : CreateMode.values()) {
-            if (!mode.isTtl() && mode.name().toLowerCase(Locale.ROOT).equals(name)) {
-                return mode;
-            }
-        }
-        throw Refusal.bad("\"" + name + "\" is not a create mode that the console supports.");
+    private static String text(byte[] body) {
+        return new String(body, StandardCharsets.UTF_8);
     }
 
     /** The console's JavaScript chooses the file name, so no header contains the name of the znode. */

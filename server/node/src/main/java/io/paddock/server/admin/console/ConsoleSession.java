@@ -1,28 +1,19 @@
 package io.paddock.server.admin.console;
 
-import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
-import io.paddock.common.CreateMode;
-import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.common.Stat;
 import io.paddock.common.protocol.Auth;
-import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectResponse;
-import io.paddock.common.protocol.Create;
-import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetData;
-import io.paddock.common.protocol.Multi;
-import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.server.admin.ServerView.SubtreeView;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +96,10 @@ final class ConsoleSession implements TreeClient.Listener {
 
     byte[] password() {
         return password;
+    }
+
+    Permissions.User user(Permissions permissions) {
+        return permissions.user(credentials.withAddress(), password);
     }
 
     String token() {
@@ -264,30 +259,5 @@ final class ConsoleSession implements TreeClient.Listener {
                     password = scheme.equals("digest") ? credential : password;
                     return identityNames();
                 });
-    }
-
-    CompletableFuture<Map<String, Object>> create(Path path, byte[] data, List<Acl> acl, CreateMode mode) {
-        return tree.send(new Create(mode.operation(), path, data, acl, mode))
-                .thenApply(reply ->
-                        Map.of("path", ((ServerReply.Create2Reply) reply).path().toString()));
-    }
-
-    /** Sends a request whose response is the new stat. */
-    CompletableFuture<Map<String, Object>> update(ClientRequest request) {
-        return tree.send(request).thenApply(reply -> Map.of("stat", NodeFields.stat(stat(reply))));
-    }
-
-    /** Deletes the paths atomically, in the given order. */
-    CompletableFuture<Map<String, Object>> delete(List<Path> paths) {
-        List<ClientRequest> deletions = new ArrayList<>();
-        paths.forEach(path -> deletions.add(new Delete(path, -1)));
-        return tree.send(new Multi(deletions)).thenApply(reply -> {
-            for (MultiResult result : ((ServerReply.MultiReply) reply).results()) {
-                if (result.err() != 0) {
-                    throw Refusal.of(ErrorCode.of(ErrorCode.reported(result.err())));
-                }
-            }
-            return Map.of("deleted", paths.size());
-        });
     }
 }

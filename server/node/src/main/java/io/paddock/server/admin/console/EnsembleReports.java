@@ -2,7 +2,6 @@ package io.paddock.server.admin.console;
 
 import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.paddock.common.AuthId;
 import io.paddock.server.admin.console.members.Caller;
 import io.paddock.server.admin.console.members.MemberQueries;
 import io.paddock.server.admin.console.members.MemberQueries.Reply;
@@ -18,6 +17,7 @@ import io.paddock.server.journal.SessionId;
 import io.paddock.server.journal.SessionSummary;
 import io.paddock.server.journal.story.ServerReport;
 import io.paddock.server.journal.story.Story;
+import io.paddock.server.storage.history.ReadAccess;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -130,33 +130,54 @@ record EnsembleReports(
     }
 
     /**
-     * Returns the changes of a znode, with their clients. This server's transaction log has all changes, but only the server that a client
-     * was connected to knows the client's address and identity.
+     * Returns the changes of a znode. An operator gets all changes, with their clients. This server's transaction log has all changes, but
+     * only the server that a client was connected to knows the client's address and identity. A visitor gets the changes that the ACLs
+     * allow, and nothing about their sessions.
      */
     CompletableFuture<Map<String, Object>> history(
             ConsoleSession consoleSession, Parameters parameters, boolean asSeries, Caller caller) {
-        return authorized(
-                consoleSession,
-                caller,
-                () -> (asSeries
-                                ? series(parameters, new DeleteSeries(SERIES_MAX), new LinkedHashSet<>(), caller)
-                                : search(parameters, caller))
-                        .thenComposeAsync(
-                                page -> withClients(page, caller),
-                                caller.connection().eventLoop()));
+        Permissions.User user = consoleSession.user(permissions);
+        return byRole(user, caller, isOperator -> {
+            if (!isOperator && parameters.text("session", null) != null) {
+                throw operatorsOnly("Only an operator can filter by session.");
+            } else if (!isOperator && !user.isGranted(parameters.path())) {
+                throw new Refusal(
+                        HttpResponseStatus.FORBIDDEN,
+                        "NO_AUTH",
+                        "The access policy does not let you read " + parameters.path() + ".");
+            }
+            ReadAccess access = isOperator ? null : user;
+            CompletableFuture<Map<String, Object>> page = asSeries
+                    ? series(parameters, access, new DeleteSeries(SERIES_MAX), new LinkedHashSet<>(), caller)
+                    : search(parameters, access, caller);
+            return isOperator
+                    ? page.thenComposeAsync(
+                            fields -> withClients(fields, caller),
+                            caller.connection().eventLoop())
+                    : page.thenApply(EnsembleReports::forVisitor);
+        });
+    }
+
+    /** A session's ID leads to its client, and can suffice to close the session. */
+    private static Map<String, Object> forVisitor(Map<String, Object> page) {
+        HistoryClients.changesOf(page).forEach(change -> change.remove("session"));
+        page.remove("transactions");
+        page.put("missing", List.of());
+        page.put("restricted", true);
+        return page;
     }
 
     /** Groups the deletes on all result pages into {@link DeleteSeries}. Other searches can run between two pages. */
     private CompletableFuture<Map<String, Object>> series(
-            Parameters parameters, DeleteSeries series, Set<Object> gaps, Caller caller) {
+            Parameters parameters, ReadAccess access, DeleteSeries series, Set<Object> gaps, Caller caller) {
         Map<String, List<String>> query = new LinkedHashMap<>(parameters.map());
         DeleteSeries.PARAMETERS.forEach((name, value) -> query.put(name, List.of(value)));
-        return search(new Parameters(query), caller).thenCompose(page -> {
+        return search(new Parameters(query), access, caller).thenCompose(page -> {
             HistoryClients.changesOf(page).forEach(series::add);
             gaps.addAll((List<?>) page.get("gaps"));
             if (page.get("next") instanceof String next) {
                 query.put("before", List.of(next));
-                return series(new Parameters(query), series, gaps, caller);
+                return series(new Parameters(query), access, series, gaps, caller);
             }
             page.putAll(series.finish());
             page.put("gaps", List.copyOf(gaps));
@@ -165,8 +186,8 @@ record EnsembleReports(
     }
 
     /** The search is cancelled when the browser closes its connection. */
-    private CompletableFuture<Map<String, Object>> search(Parameters parameters, Caller caller) {
-        CompletableFuture<Map<String, Object>> search = history.search(parameters.map());
+    private CompletableFuture<Map<String, Object>> search(Parameters parameters, ReadAccess access, Caller caller) {
+        CompletableFuture<Map<String, Object>> search = history.search(parameters.map(), access);
         ChannelFutureListener cancel = closed -> search.cancel(false);
         caller.connection().closeFuture().addListener(cancel);
         return search.handle((page, failure) -> {
@@ -236,36 +257,37 @@ record EnsembleReports(
                 .toList();
     }
 
-    /**
-     * Runs the report if the user has all permissions on the root. Each request is checked, because the root's ACL may have changed since
-     * the user authenticated.
-     */
+    /** Runs the report if the user is an operator. */
     private <T> CompletableFuture<T> authorized(
             ConsoleSession consoleSession, Caller caller, Supplier<CompletableFuture<T>> report) {
-        if (!config.admin().snapshotAllowed()) {
+        return byRole(consoleSession.user(permissions), caller, isOperator -> {
+            if (!isOperator) {
+                throw operatorsOnly(
+                        "Only an operator can see the clients' identities and the sessions of all servers.");
+            }
+            return report.get();
+        });
+    }
+
+    private static Refusal operatorsOnly(String sentence) {
+        return new Refusal(
+                HttpResponseStatus.FORBIDDEN,
+                "PRIVILEGED",
+                sentence + " An operator is a super user, or has all permissions on / while / is protected.");
+    }
+
+    /** Tells the report whether the user is an operator. Each request is checked, because the root's ACL can change. */
+    private <T> CompletableFuture<T> byRole(
+            Permissions.User user, Caller caller, Function<Boolean, CompletableFuture<T>> report) {
+        if (!config.admin().history().overHttp()) {
             throw new Refusal(
                     HttpResponseStatus.FORBIDDEN,
                     "DISABLED",
-                    "History and the clients' identities are disabled together with the snapshot command"
-                            + " (admin.snapshot.enabled=false).");
+                    "History and the clients' identities are disabled. To enable them, set "
+                            + config.admin().history().key() + "=true.");
         }
-        List<AuthId> identities = consoleSession.credentials().withAddress();
-        byte[] password = consoleSession.password();
         Executor eventLoop = caller.connection().eventLoop();
         return background.limited(
-                eventLoop,
-                () -> background
-                        .call(() -> permissions.hasAll(identities, password))
-                        .thenComposeAsync(
-                                allowed -> {
-                                    if (!allowed) {
-                                        throw new Refusal(
-                                                HttpResponseStatus.FORBIDDEN,
-                                                "PRIVILEGED",
-                                                "History and the clients' identities need a user with all permissions on /.");
-                                    }
-                                    return report.get();
-                                },
-                                eventLoop));
+                eventLoop, () -> background.call(user::isOperator).thenComposeAsync(report, eventLoop));
     }
 }

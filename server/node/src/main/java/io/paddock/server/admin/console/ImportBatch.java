@@ -175,14 +175,9 @@ final class ImportBatch {
         return Requests.all(writes).thenApply(replies -> new Result("replaced", ""));
     }
 
-    /**
-     * True if the ACL has a password hash that {@code getAcl} has masked as {@code x}. No client could match such an ACL, so writing it
-     * would lock everyone out.
-     */
+    /** Writing a masked ACL would lock everyone out. */
     private static boolean isMasked(Create znode) {
-        return znode.acl().stream()
-                .anyMatch(entry -> "digest".equals(entry.id().scheme())
-                        && String.valueOf(entry.id().id()).endsWith(":x"));
+        return znode.acl().stream().anyMatch(NodeFields::isMasked);
     }
 
     private static Result masked() {

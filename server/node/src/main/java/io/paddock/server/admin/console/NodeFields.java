@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Converts a znode to the JSON fields that the web console's page reads. */
 final class NodeFields {
@@ -22,6 +23,9 @@ final class NodeFields {
 
     /** The permission letters, in the order in which ZooKeeper displays them. */
     private static final String DISPLAY_ORDER = "cdrwa";
+
+    /** The shell separates entries by commas. Read as one entry, such a line has an id that no client matches. */
+    private static final Pattern SECOND_ENTRY = Pattern.compile(":[cdrwa]*\\s*,\\s*[\\w-]+:.*:");
 
     private NodeFields() {}
 
@@ -87,6 +91,12 @@ final class NodeFields {
                 .toList();
     }
 
+    /** True if {@code getAcl} has replaced the entry's password hash by {@code x}. No client can match such an entry. */
+    static boolean isMasked(Acl entry) {
+        return "digest".equals(entry.id().scheme())
+                && String.valueOf(entry.id().id()).endsWith(":x");
+    }
+
     private static String permissions(int bits) {
         StringBuilder letters = new StringBuilder();
         for (int i = 0; i < DISPLAY_ORDER.length(); i++) {
@@ -109,6 +119,8 @@ final class NodeFields {
             } else if (first <= 0 || last <= first) {
                 throw Refusal.bad("\"" + line + "\" is not a valid ACL entry: expected scheme:id:permissions, as in"
                         + " world:anyone:r");
+            } else if (SECOND_ENTRY.matcher(line).find()) {
+                throw Refusal.bad("Write each ACL entry on its own line, without a comma between entries.");
             }
             AuthId identity = new AuthId(line.substring(0, first), line.substring(first + 1, last));
             list.add(new Acl(bits(line.substring(last + 1)), identity));

@@ -32,6 +32,8 @@ final class PageFiles {
             Map.entry("node.js", SCRIPT),
             Map.entry("bytes.js", SCRIPT),
             Map.entry("dialogs.js", SCRIPT),
+            Map.entry("editor.js", SCRIPT),
+            Map.entry("delete.js", SCRIPT),
             Map.entry("ensemble.js", SCRIPT),
             Map.entry("verdict.js", SCRIPT),
             Map.entry("children.js", SCRIPT),

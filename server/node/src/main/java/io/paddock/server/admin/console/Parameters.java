@@ -1,7 +1,9 @@
 package io.paddock.server.admin.console;
 
+import io.paddock.common.CreateMode;
 import io.paddock.common.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -34,12 +36,26 @@ record Parameters(Map<String, List<String>> map) {
     }
 
     Path path() {
-        Path path = Path.of(text("path", ""));
+        return validPath(text("path", ""));
+    }
+
+    static Path validPath(String text) {
+        Path path = Path.of(text);
         String problem = path.problem();
         if (problem != null) {
             throw Refusal.bad("\"" + path + "\" is not a valid znode path: " + problem + ".");
         }
         return path;
+    }
+
+    CreateMode mode() {
+        String name = text("mode", "persistent");
+        for (CreateMode mode : CreateMode.values()) {
+            if (!mode.isTtl() && mode.name().toLowerCase(Locale.ROOT).equals(name)) {
+                return mode;
+            }
+        }
+        throw Refusal.bad("\"" + name + "\" is not a create mode that the console supports.");
     }
 
     /** Returns the session id. It is sent as {@code 0x...}, because JavaScript would round a number. */

@@ -1,6 +1,9 @@
 package io.paddock.server.admin.console;
 
+import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
+import io.paddock.common.Path;
+import io.paddock.server.storage.history.ReadAccess;
 import java.net.InetSocketAddress;
 import java.util.List;
 
@@ -22,15 +25,31 @@ public interface Permissions {
         UNVERIFIED
     }
 
+    /** The permissions of one user. A user who is not an operator is called a visitor. */
+    interface User extends ReadAccess {
+
+        /** Whether the AdminServer would show this user all data. */
+        boolean isOperator();
+
+        /** Whether this ACL is valid, and would deny the user the admin permission. This method does not block. */
+        boolean losesAdminBy(List<Acl> acl);
+
+        /** Returns the first of these paths that an ACL or the access policy does not let the user delete, or null. */
+        Path firstUndeletable(List<Path> paths);
+    }
+
     /** Checks digest credentials of the form {@code user:password}. */
     Password check(byte[] credential);
 
+    /** Returns why no client can match an ACL entry with this identity, or null. The text has no password. This method does not block. */
+    String mistakeIn(AuthId identity);
+
     /**
-     * Whether the user has all permissions on the root, as the {@code snapshot} command requires.
+     * Returns the permissions of a user. This method does not block.
      *
      * @param credential digest credentials of the form {@code user:password}, or null
      */
-    boolean hasAll(List<AuthId> identities, byte[] credential);
+    User user(List<AuthId> identities, byte[] credential);
 
     /** Whether the access policy lets the user see the znode paths that other clients use. This method does not block. */
     boolean mayListPaths(InetSocketAddress from, List<AuthId> identities, byte[] credential);

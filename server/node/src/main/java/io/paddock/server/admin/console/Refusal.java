@@ -79,6 +79,11 @@ final class Refusal extends RuntimeException {
         throw new CompletionException(cause);
     }
 
+    /** Returns this refusal with a sentence before its message. */
+    Refusal after(String sentence) {
+        return new Refusal(status, code, sentence + " " + getMessage());
+    }
+
     boolean is(ErrorCode error) {
         return code.equals(error.toString());
     }

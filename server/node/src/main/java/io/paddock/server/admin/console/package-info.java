@@ -4,7 +4,7 @@
  * <p>Each open page is a {@link ConsoleSession}: an ordinary client of this server, with a session, permissions and limits. It
  * connects through {@link InProcessConnector}, speaks the client protocol through {@link TreeClient}, and lasts as long as the
  * page's event stream. {@link Console} handles the requests, {@link SameOriginCheck} refuses requests from other web sites, and
- * {@link PageFiles} serves the static files in this package's resources.
+ * {@link PageFiles} serves the static files in this package's resources. {@link Edits} creates, changes and deletes znodes.
  *
  * <p>{@link LineStream} streams the responses that cover many znodes. They come from {@link ChildListing}, {@link Search}, {@link Export}
  * and {@link SubtreePaths}. The last three are built on {@link SubtreeWalk}. The server holds one batch at a time. The browser holds and

@@ -9,6 +9,7 @@ import io.paddock.server.storage.history.HistoryQuery;
 import io.paddock.server.storage.history.HistorySearch;
 import io.paddock.server.storage.history.HistorySource;
 import io.paddock.server.storage.history.PastSubtree;
+import io.paddock.server.storage.history.ReadAccess;
 import io.paddock.server.storage.recovery.DataDirs;
 import java.io.IOException;
 import java.util.Iterator;
@@ -102,11 +103,20 @@ public final class HistoryService {
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns the fields of one page of changes. */
+    /** Returns the fields of one page of changes, whatever their ACLs. */
     public CompletableFuture<Map<String, Object>> search(Map<String, List<String>> parameters) {
+        return search(parameters, null);
+    }
+
+    /**
+     * Returns the fields of one page of the changes that a user may read.
+     *
+     * @param access null if the user may see all changes
+     */
+    public CompletableFuture<Map<String, Object>> search(Map<String, List<String>> parameters, ReadAccess access) {
         try {
             HistoryQuery query = HistoryParameters.parse(parameters);
-            return submit(source -> HistoryFields.of(query, HistorySearch.run(source, query)));
+            return submit(source -> HistoryFields.of(query, HistorySearch.run(source, query, access)));
         } catch (IllegalArgumentException invalid) {
             return CompletableFuture.failedFuture(new Refused(Refused.BAD_REQUEST, invalid.getMessage()));
         }
@@ -161,6 +171,8 @@ public final class HistoryService {
                     work.run(new HistorySource(disk, directories, zxid, memoryBytes, new SearchThrottle(result))));
         } catch (Refused | CancellationException e) {
             result.completeExceptionally(e);
+        } catch (ReadAccess.Unavailable e) {
+            result.completeExceptionally(new Refused(Refused.UNAVAILABLE, "The server is too busy to answer"));
         } catch (PastSubtree.Unavailable e) {
             result.completeExceptionally(new Refused(Refused.CONFLICT, e.getMessage()));
         } catch (IOException | RuntimeException e) { // Catch all, because the caller must get a result.

@@ -4,7 +4,6 @@ import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.server.access.Identities;
 import io.paddock.server.admin.console.Permissions;
-import io.paddock.server.admin.http.DataAccess.AccessResult;
 import io.paddock.server.policy.Action;
 import io.paddock.server.runtime.settings.Access;
 import io.paddock.server.session.pipeline.Authenticator;
@@ -55,8 +54,14 @@ record ConsolePermissions(Access access, ServerState state, String superDigest) 
     }
 
     @Override
-    public boolean hasAll(List<AuthId> identities, byte[] credential) {
-        return ServerDataAccess.judgeByRoot(access, state, with(identities, credential), true) == AccessResult.ALLOWED;
+    public String mistakeIn(AuthId identity) {
+        return access.rules().isValid(identity) ? access.rules().mistakeIn(identity) : null;
+    }
+
+    @Override
+    public User user(List<AuthId> identities, byte[] credential) {
+        List<AuthId> all = with(identities, credential);
+        return new ConsoleUser(access, state, all, state.policy().enforcedGrants(all));
     }
 
     @Override

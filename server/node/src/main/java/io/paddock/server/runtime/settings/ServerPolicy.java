@@ -15,6 +15,7 @@ import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.policy.Action;
+import io.paddock.server.policy.Grants;
 import io.paddock.server.policy.Policy;
 import io.paddock.server.policy.PolicyGuard;
 import io.paddock.server.policy.Subject;
@@ -142,6 +143,16 @@ public final class ServerPolicy implements AutoCloseable {
         }
         Policy policy = policy();
         return policy.isEnforcedFor(identities) && !policy.grantsOf(List.of()).allows(Action.OPERATE, Path.ROOT);
+    }
+
+    /** Returns the grants that restrict a client with these identities now. A check against them records nothing. */
+    public Grants enforcedGrants(List<AuthId> identities) {
+        if (file == null) {
+            return Grants.ALL;
+        }
+        synchronized (shared) {
+            return shared.subject(null, identities).enforced();
+        }
     }
 
     /** Returns true if a response to this address must omit znode names. The request still succeeds, so it does not count as a refusal. */

@@ -1,6 +1,8 @@
 /** Questions in front of the page. Each answers a promise, which is false if the person went back. */
-import { el, count, counted } from './dom.js';
-import { ask, hasPassword, logIn, stream } from './server.js';
+import { el } from './dom.js';
+import { ask, hasPassword, logIn } from './server.js';
+
+const ACL_SYNTAX = 'One entry per line, as scheme:id:permissions. c create, d delete, r read, w write, a admin. auth::cdrwa stands for your user.';
 
 /**
  * Shows a dialog, and calls `act(form, progress, signal)` when the user confirms. Closing the dialog aborts the signal. If `act` fails, the dialog
@@ -78,8 +80,18 @@ export function loginHint({ code, message }) {
   return el('p', { className: 'caveat' }, message, helps && [' ', el('button', { type: 'button', onclick: askLogin }, 'Log in')]);
 }
 
+const aclText = acl => acl.map(({ scheme, id, permissions }) => `${scheme}:${id}:${permissions}`).join('\n');
+
+function aclArea(acl) {
+  return el('textarea', { name: 'acl', rows: Math.max(3, acl.length + 1), value: aclText(acl), required: true, spellcheck: false });
+}
+
 /** Answers the path of the new znode, or false. */
 export async function askCreate(parent) {
+  // No watch reports a new ACL, so the ACL that the page shows can be out of date.
+  const defaultAcl = async () => (await ask('child-acl', { path: parent })).acl;
+  let suggested = await defaultAcl();
+  const acl = aclArea(suggested);
   let created = false;
   const name = el('input', { name: 'name', required: true, pattern: '[^\\/]+', spellcheck: false, autocapitalize: 'off' });
   const data = el('textarea', { name: 'data', rows: 5, spellcheck: false });
@@ -87,77 +99,49 @@ export async function askCreate(parent) {
     el('option', { value: 'persistent' }, 'persistent'),
     el('option', { value: 'persistent_sequential' }, 'persistent sequential'),
     el('option', { value: 'container' }, 'container (deleted after its last child)'));
-  const acl = el('input', { name: 'acl', value: 'world:anyone:cdrwa', spellcheck: false });
   await question({
     title: `New znode in ${parent}`,
     body: [field('Name', name), field('Data', data), field('Mode', mode),
-      field('ACL', acl, 'scheme:id:permissions; auth::cdrwa grants access only to your user')],
+      field('ACL', acl, `The default follows the ACL of the parent. ${ACL_SYNTAX}`)],
     doIt: 'Create',
     act: async () => {
       const path = `${parent === '/' ? '' : parent}/${name.value}`;
-      created = (await ask('create', { path, mode: mode.value, acl: acl.value }, data.value)).path;
+      const isDefault = acl.value === aclText(suggested);
+      if (isDefault) {
+        suggested = await defaultAcl();
+        if (acl.value !== aclText(suggested)) {
+          acl.value = aclText(suggested);
+          throw new Error('The ACL of the parent has changed. Check the new default, and choose Create again.');
+        }
+      }
+      // The server fills in the default itself, so the parent's password hashes appear in no URL.
+      created = (await ask('create', { path, mode: mode.value, ...(!isDefault && { acl: acl.value }) }, data.value)).path;
     },
   });
   return created;
 }
 
-export function askAcl(path, acl, version) {
-  const text = acl.map(entry => `${entry.scheme}:${entry.id}:${entry.permissions}`).join('\n');
-  const list = el('textarea', { rows: Math.max(3, acl.length + 1), value: text, spellcheck: false });
+/** `stat` is that of the znode whose ACL the user sees. */
+export function askAcl(path, acl, { czxid, aversion }) {
+  const list = aclArea(acl);
+  const before = list.value;
+  /** The text that the server has refused once, because it takes away the user's admin permission. */
+  let warned = null;
   return question({
     title: 'Edit ACL',
-    body: [el('p', { className: 'path' }, path),
-      field('ACL', list, 'One entry per line, as scheme:id:permissions. c create, d delete, r read, w write, a admin')],
+    body: [el('p', { className: 'path' }, path), field('ACL', list, ACL_SYNTAX)],
     doIt: 'Save',
-    act: () => ask('acl', { path, version }, list.value),
-  });
-}
-
-const DELETE_BATCH = 500;
-
-/** Deletes a znode with all below it, after a question that says how much that is. */
-export async function askDelete(path) {
-  let below = (await ask('descendants', { path })).count;
-  const warning = () => `${below === 0 ? 'It has no children.' : `${counted(below, 'znode', 'znodes')} below it will be deleted, too.`} This cannot be undone.`;
-  const order = () => (below === 0 ? 'Delete' : `Delete ${counted(below + 1, 'znode', 'znodes')}`);
-  const extent = el('p', {}, warning());
-  return question({
-    title: 'Delete this znode?',
-    danger: true,
-    body: [el('p', { className: 'path' }, path), extent],
-    doIt: order(),
-    act: async (form, progress, signal) => {
-      const all = await childrenFirst(path, progress, signal);
-      if (all.length > below + 1) {
-        below = all.length - 1;
-        extent.textContent = warning();
-        form.querySelector('[type=submit]').textContent = order();
-        throw new Error('More znodes were created after this dialog opened. Nothing was deleted.');
-      }
-      // The parent of an unlisted znode cannot be deleted, so the deletion would stop halfway.
-      const unlisted = (await ask('descendants', { path })).count + 1 - all.length;
-      if (unlisted > 0) {
-        throw new Error(`The console could not list ${counted(unlisted, 'znode', 'znodes')}. The access policy or an ACL denies reading, or another client is`
-          + ' creating znodes here. Nothing was deleted.');
-      }
-      const bytesMax = (await ask('limits')).bodyBytesMax / 2;
-      for (let from = 0; from < all.length && !signal.aborted;) {
-        const batch = all.slice(from, from + DELETE_BATCH);
-        let left = bytesMax;
-        // A character takes up to 3 bytes, and each deletion has a header.
-        const end = batch.findIndex(one => (left -= 3 * one.length + 20) < 0);
-        from += (await ask('delete', {}, batch.slice(0, end < 0 ? Infinity : Math.max(1, end)).join('\n'))).deleted;
-        progress(`${count(from)} of ${counted(all.length, 'znode', 'znodes')} deleted`);
+    act: async () => {
+      const text = list.value;
+      if (text !== before) {
+        await ask('acl', { path, czxid, version: aversion, confirmed: text === warned }, text).catch(refusal => {
+          if (refusal.code !== 'LOCKOUT') {
+            throw refusal;
+          }
+          warned = text;
+          throw new Error(`${refusal.message} To give it up, choose Save again.`);
+        });
       }
     },
   });
-}
-
-async function childrenFirst(path, progress, signal) {
-  const all = new Set();
-  for await (const { paths } of stream('paths', { path }, signal)) {
-    paths.forEach(one => all.add(one));
-    progress(`${counted(all.size, 'znode', 'znodes')} listed`);
-  }
-  return [...all].reverse();
 }

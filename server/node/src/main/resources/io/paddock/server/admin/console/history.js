@@ -11,6 +11,11 @@ const CHARACTERS_MAX = 20_000;
 
 const zone = () => new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
+const RESTRICTED = {
+  code: 'PRIVILEGED',
+  message: 'You see only the changes that the ACLs let you read, both then and now. An operator, such as the super user, sees all changes and who made them.',
+};
+
 const CAUSES = {
   multi: 'in a multi', session_closed: 'its session was closed', session_expired: 'its session expired', session_ended: 'its session ended',
   ttl: 'its TTL ran out', container: 'the container was empty', ttl_or_container: 'its TTL ran out, or the container was empty',
@@ -84,11 +89,11 @@ export class History {
     this.#describe(page);
   }
 
-  #describe({ oldest, next, gaps, warnings, missing, changes, series }) {
+  #describe({ oldest, next, gaps, warnings, missing, changes, series, restricted }) {
     const none = this.#list.childElementCount === 0 ? `No changes${next === null ? '' : ' so far'}. ` : '';
     this.#notes.replaceChildren(el('p', { className: 'quiet' }, none + (oldest === null
       ? 'This server has no transaction log yet.'
-      : `This server's logs go back to ${moment(oldest.time)} (zxid ${oldest.zxid}).`)));
+      : `This server's logs go back to ${moment(oldest.time)} (zxid ${oldest.zxid}).`)), restricted ? loginHint(RESTRICTED) : '');
     const caveats = [
       ...gaps.map(({ after, before, reason }) => `Changes after ${after}${before === null ? '' : ` and before ${before}`} may be missing: ${reason}`),
       ...warnings,
@@ -109,13 +114,14 @@ function row(change, open) {
     el('p', {}, el('strong', { className: op }, op), ' ', el('a', { className: 'path', href: `#history:${encodeURI(path)}` }, visible(path)),
       facts.filter(Boolean).map(fact => el('span', { className: 'badge' }, fact))),
     el('p', { className: 'who' }, el('time', {}, moment(time, true)), el('span', {}, `zxid ${zxid}`),
-      change.session === null ? el('span', {}, 'by the server') : [...who.filter(Boolean).map(text => el('span', {}, text)), storyLink(change.session)]),
+      change.session === null && el('span', {}, 'by the server'),
+      change.session && [...who.filter(Boolean).map(text => el('span', {}, text)), storyLink(change.session)]),
     aclOf(change), dataOf(change, open), deletes && restoreOf(change));
 }
 
 function restoreOf({ deletes, recursive, top, zxid, last_time: last }) {
   return el('div', { className: 'restore' },
-    el('p', {}, `This session deleted ${counted(deletes, 'znode', 'znodes')} here${recursive ? ' recursively' : ''}, until ${moment(last)}.`
+    el('p', {}, `One session deleted ${counted(deletes, 'znode', 'znodes')} here${recursive ? ' recursively' : ''}, until ${moment(last)}.`
       + ' This command shows what existed before. Add --apply to bring it back.'),
     el('pre', { className: 'text', tabIndex: 0 }, `paddock restore-subtree ${quoted(top)} --before ${zxid}`));
 }

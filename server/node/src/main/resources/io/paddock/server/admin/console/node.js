@@ -2,7 +2,9 @@
 import { el, ago, bytes, count, counted, loading, moment, redraw, visible } from './dom.js';
 import { bytesView, decode, jsonOf, jsonView, textOf, textView } from './bytes.js';
 import { Children } from './children.js';
-import { askAcl, askCreate, askDelete, askLogin } from './dialogs.js';
+import { askDelete } from './delete.js';
+import { askAcl, askCreate, askLogin } from './dialogs.js';
+import { Editor } from './editor.js';
 import { History } from './history.js';
 import { ask, hasPassword, news, session } from './server.js';
 import { askExport, askImport, download } from './transfer.js';
@@ -18,7 +20,7 @@ export class Node {
   #children = new Children();
   #shown = null;
   #form = null;
-  #editing = false;
+  #editor = null;
   #timer;
 
   constructor(box, tree) {
@@ -36,7 +38,7 @@ export class Node {
       this.#path = path;
       this.#tab = tab;
       this.#form = null;
-      this.#editing = false;
+      this.#editor = null;
       this.#shown = null;
       this.#children.clear();
       this.#drawPending();
@@ -72,23 +74,20 @@ export class Node {
       this.#children.load(path);
       const before = this.#shown;
       this.#shown = node;
-      if (this.#editing) {
-        this.#warnOfOthers(before, node);
+      if (this.#editor !== null) {
+        this.#editor.compare(node.stat);
       } else {
         this.#draw(changed && before !== null && before.stat.mzxid !== node.stat.mzxid);
       }
     } catch (refusal) {
-      if (path === this.#path && this.#tab === 'tree' && refusal.code !== 'ENDED') {
-        this.#editing = false;
+      if (path !== this.#path || this.#tab !== 'tree' || refusal.code === 'ENDED') {
+        return;
+      } else if (this.#editor !== null) {
+        this.#editor.warn(refusal.message); // The user's text stays.
+      } else {
         redraw(this.#box, this.#head(), this.#tabs(), el('p', { className: 'empty' }, refusal.message, refusal.code === 'NO_NODE' && ' If it was deleted, the History tab shows by whom.'),
           refusal.code === 'NO_AUTH' && !hasPassword() ? el('p', {}, el('button', { type: 'button', onclick: askLogin }, 'Log in')) : '');
       }
-    }
-  }
-
-  #warnOfOthers(before, node) {
-    if (before?.stat.version !== node.stat.version) {
-      this.#box.querySelector('.problem').textContent = 'Another client changed the data. Saving will fail with a version conflict.';
     }
   }
 
@@ -221,45 +220,21 @@ export class Node {
   }
 
   #edit(text) {
-    this.#editing = true;
-    const { version } = this.#shown.stat;
-    const path = this.#path;
-    const area = el('textarea', { value: text, spellcheck: false, 'aria-label': 'Data' });
-    const problem = el('p', { className: 'problem', role: 'alert' });
-    // A text area knows one kind of line end only.
-    const [lineEnd = '\n', other] = new Set(text.match(/\r\n?|\n/g));
-    if (other !== undefined) {
-      problem.textContent = 'The data has mixed line endings. Saving converts them all to the ending of the first line.';
-    }
-    const end = () => {
-      this.#editing = false;
+    this.#editor = new Editor(this.#box.querySelector('.card.data'), this.#path, this.#shown.stat, text, () => {
+      this.#editor = null;
       this.#load();
-    };
-    const save = async () => {
-      try {
-        await ask('data', { path, version }, area.value.replaceAll('\n', lineEnd));
-        end();
-      } catch (refusal) {
-        problem.textContent = refusal.message;
-      }
-    };
-    area.addEventListener('keydown', event => {
-      if (event.key === 'Escape') {
-        end();
-      } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
-        save();
-      }
     });
-    this.#box.querySelector('.card.data').replaceChildren(el('h2', {}, 'Data'), area, problem,
-      el('div', { className: 'buttons' },
-        el('button', { type: 'button', onclick: end }, 'Cancel'),
-        el('button', { type: 'button', className: 'primary', onclick: save }, 'Save')));
     this.#box.querySelector('p.buttons').remove();
-    area.focus();
+  }
+
+  /** Shows why a dialog could not open. */
+  #refused(refusal) {
+    this.#box.querySelector('.card.data')?.append(el('p', { className: 'problem', role: 'alert' }, refusal.message));
+    return false;
   }
 
   async #create() {
-    const path = await askCreate(this.#path);
+    const path = await askCreate(this.#path).catch(refusal => this.#refused(refusal));
     if (path !== false) {
       location.hash = `#tree:${encodeURI(path)}`;
     }
@@ -274,15 +249,14 @@ export class Node {
 
   async #delete() {
     const path = this.#path;
-    if (await askDelete(path)) {
+    if (await askDelete(path, this.#shown.stat.czxid).catch(refusal => this.#refused(refusal))) {
       location.hash = `#tree:${encodeURI(path.slice(0, path.lastIndexOf('/')) || '/')}`;
     }
   }
 
   async #changeAcl() {
     const { acl, stat } = this.#shown;
-    if (await askAcl(this.#path, acl, stat.aversion)) {
-      this.#load();
-    }
+    await askAcl(this.#path, acl, stat);
+    this.#load(); // Also after a version conflict, because no watch reports a new ACL.
   }
 }

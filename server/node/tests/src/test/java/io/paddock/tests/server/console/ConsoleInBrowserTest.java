@@ -271,13 +271,14 @@ class ConsoleInBrowserTest {
         browser.sees(DETAILS, "two");
         browser.logIn();
         browser.click("button", "Edit data");
+        browser.fill(".card.data textarea", "one\ntwo\nthree\n");
         browser.click("button", "Save");
         browser.sees(DETAILS, "version 1");
 
         assertThat(client.call(Op.GET_DATA, Requests.read("/windows", false))
                         .in()
                         .string())
-                .isEqualTo("one\r\ntwo\r\n");
+                .isEqualTo("one\r\ntwo\r\nthree\r\n");
     }
 
     @Test
@@ -465,7 +466,11 @@ class ConsoleInBrowserTest {
                 {"path":"/small","nextSequence":20,ACL}
                 """.replace("ACL", "\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":15}]");
 
-        importFile(file.getBytes(StandardCharsets.UTF_8), "/budget", "The sequence counter stays below 999990");
+        importFile(
+                file.getBytes(StandardCharsets.UTF_8),
+                "/budget",
+                "The import is incomplete",
+                "The sequence counter stays below 999990");
 
         try (Client client = Client.open(server.connectString())) {
             assertThat(client.blocking().getData("/budget/large").stat().cversion())
@@ -536,7 +541,7 @@ class ConsoleInBrowserTest {
         }
     }
 
-    private static void importFile(byte[] content, String destination, String result) throws IOException {
+    private static void importFile(byte[] content, String destination, String... result) throws IOException {
         Path file = Files.write(Files.createTempFile(directory, "import", ".jsonl"), content);
         assertThat(browser.importFile(file, destination)).contains(result);
     }

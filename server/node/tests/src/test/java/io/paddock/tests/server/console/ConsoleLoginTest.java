@@ -49,12 +49,49 @@ class ConsoleLoginTest {
     }
 
     @Test
+    void theHistoryShowsAVisitorOnlyWhatTheAclsAllow() throws Exception {
+        try (ConsoleServer server = new ConsoleServer(SuperUser.LINE);
+                Client client = Client.open(server.connectString());
+                Page visitor = new Page(server.url());
+                Page owner = new Page(server.url());
+                Page operator = new Page(server.url())) {
+            List<Acl> own = AccessList.empty().digest("app", "pw", Acl.ALL).toList();
+            client.blocking().addAuth("digest", "app:pw");
+            client.blocking().create(NewNode.persistent("/open").data("public"));
+            client.blocking()
+                    .create(NewNode.persistent("/secret").data("password-1").acl(own));
+            client.blocking().create(NewNode.persistent("/secret-gone").data("password-2"));
+            client.blocking().setAcl("/secret-gone", own, -1);
+            client.blocking().delete("/secret-gone", -1);
+            owner.change("login", "app:pw");
+            operator.change("login", "super:power");
+
+            assertThat(visitor.ask("history", "path", "/", "recursive", "true").toString())
+                    .contains("public")
+                    .doesNotContain("secret", "password", "session", "digest");
+            assertThat(visitor.ask("deletes", "path", "/", "recursive", "true").get("changes"))
+                    .isEmpty();
+            assertThat(owner.ask("history", "path", "/", "recursive", "true").toString())
+                    .contains("password-1", "password-2")
+                    .doesNotContain("session", "identities");
+            assertThat(operator.ask("history", "path", "/", "recursive", "true").toString())
+                    .contains("password-1", "password-2", "session");
+            for (String question : List.of("history", "clients", "story")) {
+                assertThat(owner.ask(question, "path", "/", "session", "0x1", "id", "0x1")
+                                .path("code")
+                                .asText())
+                        .isEqualTo("PRIVILEGED");
+            }
+        }
+    }
+
+    @Test
     void disablingTheSnapshotCommandDisablesHistoryAndIdentities() throws Exception {
         try (ConsoleServer server = new ConsoleServer("admin.snapshot.enabled=false", SuperUser.LINE);
                 Page page = new Page(server.url())) {
             for (String question : List.of("clients", "story", "history")) {
                 assertThat(page.ask(question, "path", "/", "id", page.session()).toString())
-                        .contains("admin.snapshot.enabled=false");
+                        .contains("admin.history.enabled=true");
             }
             for (String command : List.of("sessions", "session_journal?ids=" + page.session(), "history?path=/")) {
                 assertThat(server.http("GET /commands/" + command, "Host: localhost¶Authorization: " + SuperUser.AUTH))

@@ -251,7 +251,8 @@ class IncidentInBrowserTest {
             browser.sees(MAIN, "The znode does not exist");
             browser.value("document.querySelector('.tabs a:last-child').focus()");
             browser.press("Enter");
-            browser.sees(MAIN, "all permissions on /");
+            browser.sees(MAIN, "You see only the changes that the ACLs let you read");
+            assertThat(browser.value(MAIN)).contains("setData").doesNotContain("digest:deploy", "onerror");
             assertThat(browser.value("document.activeElement.textContent")).isEqualTo("History");
             logIn();
             browser.sees(MAIN, "digest:" + MARKUP);
