@@ -2,6 +2,7 @@ package io.paddock.client;
 
 import io.paddock.client.compound.Creates;
 import io.paddock.client.compound.Extensions;
+import io.paddock.client.compound.ParentAcl;
 import io.paddock.client.compound.Steps;
 import io.paddock.client.support.RecipeSupport;
 import io.paddock.common.Acl;
@@ -49,7 +50,7 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
         if (outer.path().equals(namespace.root())) {
             outer = outer.withParents();
         } else {
-            createNamespace();
+            createNamespace(node);
         }
         return inner(client.create(outer), namespace::inner);
     }
@@ -59,18 +60,19 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
      * position in the request order. If the creates fail, the caller's request reports the problem.
      */
     @SuppressWarnings("FutureReturnValueIgnored")
-    private void createNamespace() {
+    private void createNamespace(NewNode first) {
         if (created.get() || namespace.root().isEmpty()) {
             return;
         }
+        List<ParentAcl> acls = ParentAcl.choices(first.acl());
         String root = namespace.root();
         if (!client.chroot().isEmpty()) {
-            client.create(NewNode.persistent("/"));
+            createParent("/", acls);
         }
         for (int slash = root.indexOf('/', 1); slash > 0; slash = root.indexOf('/', slash + 1)) {
-            client.create(NewNode.persistent(root.substring(0, slash)));
+            createParent(root.substring(0, slash), acls);
         }
-        client.create(NewNode.persistent(root)).whenComplete((node, failure) -> {
+        createParent(root, acls).whenComplete((node, failure) -> {
             if (failure == null
                     || failure instanceof RefusedException.NodeExists
                     || failure instanceof RefusedException.NoAuth) {
@@ -79,15 +81,27 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
         });
     }
 
+    /** Sends a create for each ACL, so that the first valid ACL takes effect. Returns the result of the last create. */
+    private CompletableFuture<Created> createParent(String path, List<ParentAcl> acls) {
+        CompletableFuture<Created> last = null;
+        for (ParentAcl acl : acls) {
+            last = client.create(NewNode.persistent(path).acl(acl));
+        }
+        return last;
+    }
+
     @Override
     public CompletableFuture<TransactionResult> commit(Transaction transaction) {
         Transaction outer = namespace.outer(transaction);
-        List<String> creates = outer.changes().stream()
+        List<NewNode> creates = outer.changes().stream()
                 .filter(change -> change instanceof Transaction.Creation)
-                .map(Transaction.Change::path)
+                .map(change -> ((Transaction.Creation) change).node())
                 .toList();
-        if (!creates.isEmpty() && !creates.contains(namespace.root())) {
-            createNamespace();
+        if (!creates.isEmpty() && creates.stream().noneMatch(node -> node.path().equals(namespace.root()))) {
+            createNamespace(creates.stream()
+                    .filter(node -> ParentAcl.protects(node.acl()))
+                    .findFirst()
+                    .orElse(creates.get(0)));
         }
         return inner(client.commit(outer), result -> {
             List<Object> results = new ArrayList<>(result.all());

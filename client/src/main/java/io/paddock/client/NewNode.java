@@ -1,5 +1,6 @@
 package io.paddock.client;
 
+import io.paddock.client.compound.ParentAcl;
 import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import java.nio.charset.StandardCharsets;
@@ -122,6 +123,10 @@ public final class NewNode {
     /**
      * Creates missing parents as persistent znodes, with empty data and the client's default ACL. They stay if the create then fails. Not allowed in
      * a transaction.
+     *
+     * <p>If the client has no default ACL, the parents protect this znode from being replaced. Everybody may read them and create children. Only
+     * the identities with WRITE on this znode, and the client's own if it is authenticated, may also write, delete and administer. So an
+     * unauthenticated client that may not write this znode cannot delete it either.
      */
     public NewNode withParents() {
         return new NewNode(path, mode, data, acl, ttlMs, CreateMode.PERSISTENT, isProtected);
@@ -149,7 +154,8 @@ public final class NewNode {
 
     /** With this ACL instead of the client's default ACL. {@link AccessList} builds one. */
     public NewNode acl(List<Acl> list) {
-        return new NewNode(path, mode, data, List.copyOf(list), ttlMs, parentMode, isProtected);
+        List<Acl> copy = list instanceof ParentAcl ? list : List.copyOf(list);
+        return new NewNode(path, mode, data, copy, ttlMs, parentMode, isProtected);
     }
 
     /** The same znode elsewhere. */
@@ -176,7 +182,7 @@ public final class NewNode {
 
     /** Whether {@link #acl(List)} has set an ACL. If not, the client's default ACL applies. */
     public boolean hasAcl() {
-        return acl != null;
+        return acl != null && !(acl instanceof ParentAcl);
     }
 
     /** Returns the mode of missing parents; empty if they are not created. */

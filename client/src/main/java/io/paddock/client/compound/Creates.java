@@ -4,6 +4,7 @@ import io.paddock.client.Created;
 import io.paddock.client.NewNode;
 import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -80,11 +81,15 @@ public final class Creates {
      * parent.
      */
     public static CompletableFuture<Void> parents(Requests client, String path, CreateMode mode) {
+        return parents(client, path, mode, ParentAcl.OPEN);
+    }
+
+    private static CompletableFuture<Void> parents(Requests client, String path, CreateMode mode, ParentAcl acl) {
         String parent = Paths.parent(path);
         if (parent.equals("/")) {
-            return ensure(client, NewNode.persistent(parent));
+            return ensure(client, NewNode.persistent(parent).acl(acl));
         }
-        NewNode node = NewNode.of(parent, mode);
+        NewNode node = NewNode.of(parent, mode).acl(acl);
         return ensure(client, mode == CreateMode.CONTAINER ? node.withContainerParents() : node.withParents());
     }
 
@@ -102,9 +107,19 @@ public final class Creates {
             if (uniquePrefix != null && Retry.isLoss(failure)) {
                 search(failure);
             } else if (parentMode != null && !isRoot && Retry.is(failure, ErrorCode.NO_NODE)) {
-                result.after(parents(client, request.path(), parentMode), created -> attempt(), this::fail);
+                createParents(ParentAcl.choices(request.acl()));
             } else {
                 fail(uniquePrefix != null && request.mode().isEphemeral() ? Retry.ofEphemeral(failure) : failure);
+            }
+        });
+    }
+
+    private void createParents(List<ParentAcl> choices) {
+        result.after(parents(client, request.path(), parentMode, choices.get(0)), created -> attempt(), failure -> {
+            if (choices.size() > 1 && Retry.is(failure, ErrorCode.INVALID_ACL)) {
+                createParents(choices.subList(1, choices.size()));
+            } else {
+                fail(failure);
             }
         });
     }

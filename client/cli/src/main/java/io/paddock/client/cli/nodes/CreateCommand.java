@@ -27,7 +27,7 @@ public final class CreateCommand implements Command {
             .flag("s", "Sequential: the server appends ten digits to the path")
             .flag("e", "Ephemeral: deleted when this session ends")
             .flag("c", "Container: deleted after its last child is deleted")
-            .flag("p", "Create missing parents: persistent, empty and open to everyone")
+            .flag("p", "Create missing parents; only you and the znode's writers may delete their children")
             .value("t", "TTL in ms: deleted when it has no children and was not modified for this long")
             .examples(
                     "create /app \"some data\"",
