@@ -7,8 +7,6 @@ import io.paddock.client.compound.SubtreeDelete;
 import io.paddock.client.compound.Updates;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
-import io.paddock.common.ErrorCode;
-import io.paddock.common.OpCode;
 import io.paddock.common.Stat;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.WatchType;
@@ -69,7 +67,7 @@ public interface Client extends Requests, AutoCloseable {
 
     /**
      * A view of the subtree at this path, in the same session. Its paths are relative to that znode: in calls, results, events and exceptions. The
-     * view's first create also creates the znode and its ancestors, as persistent znodes. Closing or abandoning a view does nothing.
+     * view's first create also creates the znode and its ancestors, as {@link NewNode#withParents} does. Closing or abandoning a view does nothing.
      *
      * <p>Keep the view, because a new view sends those creates again. Request listeners and the function of {@code defaultAcl} see the paths of the
      * client behind the view.
@@ -110,12 +108,11 @@ public interface Client extends Requests, AutoCloseable {
      * Deletes a znode and all its descendants, however many. A missing znode is no error. A server with {@code keeperExtensions} deletes up to 10,000
      * znodes atomically. Otherwise the client deletes children first, in transactions of up to 1,000 znodes. It continues after a lost connection. If
      * it fails after a part may have been deleted, it fails with {@link MayHaveHappenedException}, whose cause is the first failure.
+     *
+     * <p>Servers never delete their root, {@code /zookeeper}, {@code /zookeeper/quota} and {@code /zookeeper/config}. For those znodes, the call
+     * deletes nothing and fails with {@link DidNotHappenException}. With a chroot, {@code /} is the chroot's znode.
      */
     default CompletableFuture<Void> deleteRecursive(String path) {
-        if (path.equals("/") && chroot().isEmpty()) {
-            return CompletableFuture.failedFuture(new DidNotHappenException(
-                    ErrorCode.BAD_ARGUMENTS, OpCode.DELETE, path, "the root of the tree cannot be deleted"));
-        }
         return SubtreeDelete.start(this, path);
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -41,6 +42,9 @@ public final class SubtreeDelete {
 
     /** Limits the number of passes if an application keeps creating znodes in the subtree. */
     private static final int PASSES_MAX = 10;
+
+    /** Paths on the server. The root is empty, like the chroot of a client that has none. */
+    private static final Set<String> PERMANENT = Set.of("", "/zookeeper", "/zookeeper/quota", "/zookeeper/config");
 
     private record Batch(List<String> paths, CompletableFuture<?> result) {}
 
@@ -77,10 +81,12 @@ public final class SubtreeDelete {
         this.result = new Steps<>(client);
     }
 
-    /**
-     * Implements {@code Client.deleteRecursive}. If the path is {@code /} and the client has no chroot, this method deletes every znode
-     * that can be deleted, and then fails.
-     */
+    /** Whether the path names a znode that servers never delete. Deleting its subtree would destroy the descendants, and then fail. */
+    public static boolean isPermanent(Requests client, String path) {
+        return PERMANENT.contains(client.chroot() + (path.equals("/") ? "" : path));
+    }
+
+    /** Implements {@code Client.deleteRecursive}. */
     public static CompletableFuture<Void> start(Requests client, String root) {
         return new SubtreeDelete(client, Extensions.of(client), root, BATCH_SIZE, BATCH_BYTES).run();
     }
@@ -91,6 +97,10 @@ public final class SubtreeDelete {
     }
 
     private CompletableFuture<Void> run() {
+        if (isPermanent(client, root)) {
+            return CompletableFuture.failedFuture(new DidNotHappenException(
+                    ErrorCode.BAD_ARGUMENTS, OpCode.DELETE, root, "servers never delete this znode"));
+        }
         startPass();
         return result;
     }

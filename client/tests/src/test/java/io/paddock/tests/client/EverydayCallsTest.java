@@ -100,7 +100,14 @@ class EverydayCallsTest extends ClientSuite {
         zk.deleteRecursive(base);
         assertThat(zk.exists(base)).isEmpty();
         zk.deleteRecursive(base);
-        assertThatThrownBy(() -> zk.deleteRecursive("/")).isInstanceOf(DidNotHappenException.class);
+        for (String permanent : List.of("/", "/zookeeper", "/zookeeper/quota")) {
+            assertThatThrownBy(() -> zk.deleteRecursive(permanent)).isInstanceOf(DidNotHappenException.class);
+            assertThatThrownBy(() -> zk.async().namespace(permanent).blocking().deleteRecursive("/"))
+                    .isInstanceOf(DidNotHappenException.class);
+        }
+        BlockingClient rooted =
+                opened(Client.builder(server.connectString() + "/zookeeper")).blocking();
+        assertThatThrownBy(() -> rooted.deleteRecursive("/")).isInstanceOf(DidNotHappenException.class);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.paddock.client.cli.subtree;
 
 import io.paddock.client.ClientException;
+import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
@@ -40,6 +41,11 @@ public final class DeleteAllCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         int batch = batch(in.value("b"));
         String path = in.path();
+        if (SubtreeDelete.isPermanent(in.client(), path)) {
+            throw new CommandFailure(
+                    "Failed to delete " + path + ": servers never delete this znode. Nothing was deleted.",
+                    "Run deleteall for each child that you want to delete.");
+        }
         // SubtreeDelete does not report a missing znode as an error, so check for it here.
         if (in.blocking().exists(path).isEmpty()) {
             throw RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.GET_CHILDREN2, path);
@@ -51,6 +57,9 @@ public final class DeleteAllCommand implements Command {
             in.blocking().await(deletion);
         } catch (ClientException e) {
             ClientException first = e.getCause() instanceof ClientException cause ? cause : e;
+            if (e instanceof MayHaveHappenedException) {
+                in.output().error("A part of " + path + " may already be deleted.");
+            }
             if (first.operation().kind() == OpCode.Kind.READ) {
                 throw first;
             }

@@ -149,7 +149,6 @@ class ShellComparisonTest {
             deleteall /nope -b x
             deleteall /nothing
             deleteall /a -b 1
-            deleteall /
             delete /
             delete /zookeeper
             sync /

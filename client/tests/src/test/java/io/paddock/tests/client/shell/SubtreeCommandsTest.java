@@ -149,6 +149,42 @@ class SubtreeCommandsTest {
     }
 
     @Test
+    void deleteAllRefusesAZnodeThatServersNeverDeleteBeforeTheFirstDelete() throws IOException {
+        String before = run("setquota -n 100 /app", "ls -R /").out();
+        List<String> refused = List.of("/", "/zookeeper", "/zookeeper/quota");
+
+        ShellOutcome outcome =
+                run(refused.stream().map(path -> "deleteall -b 1 " + path).toArray(String[]::new));
+
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(outcome.err().lines())
+                .hasSameSizeAs(refused)
+                .allMatch(line -> line.endsWith("Nothing was deleted."));
+        assertThat(run("ls -R /").out()).isEqualTo(before);
+        assertThat(ShellKind.PADDOCK
+                        .run(folder, List.of("deleteall /"), "-server", server.connectString() + "/app")
+                        .exitCode())
+                .isZero();
+        assertThat(run("ls /").out()).isEqualTo("[zookeeper]\n");
+    }
+
+    @Test
+    void deleteAllSaysIfItStopsAfterSomeDeletes() throws IOException {
+        ShellOutcome outcome = run("setAcl /app/a world:anyone:r", "deleteall -b 1 /app");
+        assertThat(outcome.err()).startsWith("A part of /app may already be deleted.\n");
+        assertThat(outcome.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void createProtectsTheParentsOfAZnodeWithAnAcl() throws IOException {
+        run("addauth digest bob:secret", "create -p /new/dir/secret x auth::cdrwa");
+        assertThat(run("delete /new/dir/secret", "setAcl /new world:anyone:cdrwa")
+                        .err()
+                        .lines())
+                .containsExactly("Insufficient permission : /new/dir/secret", "Insufficient permission : /new");
+    }
+
+    @Test
     void anExportIsImportedElsewhereWithDataAndLists() throws IOException {
         Path file = folder.resolve("app.jsonl");
         assertThat(run("export --dry-run /app " + file).out())
