@@ -48,7 +48,7 @@ record StartOptions(
               --log <file>            write the log to a file
               -q                      results only: no banner, no events, no prompts in a pipe
               -e                      in a pipe, stop at the first command that fails
-              --raw                   print on a terminal as in a pipe: no paging, hex dumps, colours or hints;
+              --raw                   print on a terminal as in a pipe: no colours, hints, escaping or paging;
                                       ZKCLI_RAW=1 does the same
               --output json           results as JSON, one value per line; also an option of each command
               --json                  the same as --output json

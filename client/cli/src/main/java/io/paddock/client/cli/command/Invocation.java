@@ -116,9 +116,9 @@ public final class Invocation {
         return output;
     }
 
-    /** The output that stops when the screen of a person is full; the same one if nobody is there, or JSON is wanted. */
+    /** Returns an output that pages text at the interactive prompt. A script may have a terminal too, but nobody presses a key there. */
     public Output pagedOutput() {
-        boolean pages = output.isTerminal() && !output.isJson() && screen.isThere();
+        boolean pages = interactive && !output.isJson();
         return pages ? output.to(new Pager(output.sink(), screen)) : output;
     }
 

@@ -18,27 +18,18 @@ final class Pager implements Sink {
     private static final long KEY_WAIT_MS = 1_000;
     private static final String QUESTION = "--more-- (space: next page, enter: next line, a: all, q: quit)";
 
-    /** So many lines fit on most screens: most results end before anybody has to find out how large this one is. */
-    private static final int LINES_MIN = 12;
-
-    private static final int COLUMNS_MIN = 80;
-
     private final Sink sink;
     private final Screen screen;
+    private final int columns;
     private long linesLeft;
-    private int columns = COLUMNS_MIN;
-    private boolean measured;
     private int column;
     private boolean ended;
 
     Pager(Sink sink, Screen screen) {
         this.sink = sink;
         this.screen = screen;
-        if (screen.isOpen()) {
-            measure(0);
-        } else {
-            linesLeft = LINES_MIN;
-        }
+        this.columns = screen.columns();
+        this.linesLeft = page();
     }
 
     /** One line is for the question. */
@@ -53,9 +44,6 @@ final class Pager implements Sink {
             char c = text.charAt(i);
             if (column >= columns && c != '\n' && c != ESCAPE) {
                 nextLine(); // The terminal breaks the line here.
-            }
-            if (linesLeft <= 0 && !measured) {
-                measure(LINES_MIN);
             }
             if (linesLeft <= 0) {
                 sink.out(text.substring(start, i));
@@ -72,12 +60,6 @@ final class Pager implements Sink {
         if (!ended) {
             sink.out(text.substring(start));
         }
-    }
-
-    private void measure(int linesShown) {
-        measured = true;
-        columns = screen.columns();
-        linesLeft = page() - linesShown;
     }
 
     private void nextLine() {

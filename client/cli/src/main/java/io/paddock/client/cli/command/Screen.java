@@ -23,11 +23,6 @@ public interface Screen {
         }
 
         @Override
-        public boolean isOpen() {
-            return true;
-        }
-
-        @Override
         public int rows() {
             return Integer.MAX_VALUE;
         }
@@ -52,9 +47,6 @@ public interface Screen {
 
     /** Takes the keys and waits so long for one: its character, {@link #NO_KEY} or {@link #GONE}. */
     int read(long waitMs) throws InterruptedException;
-
-    /** True if its size is known; else somebody must first find out, which takes longer than most commands. */
-    boolean isOpen();
 
     int rows();
 

@@ -42,6 +42,6 @@ public final class GetCommand implements Command {
         if (in.has("b")) {
             return DataForm.BASE64;
         }
-        return in.output().isTerminal() ? DataForm.TERMINAL : DataForm.TEXT;
+        return in.isInteractive() ? DataForm.TERMINAL : DataForm.TEXT;
     }
 }

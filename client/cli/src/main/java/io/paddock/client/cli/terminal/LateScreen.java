@@ -56,11 +56,6 @@ public final class LateScreen implements Screen, AutoCloseable {
     }
 
     @Override
-    public boolean isOpen() {
-        return console != null;
-    }
-
-    @Override
     public int rows() {
         return screen().rows();
     }

@@ -15,18 +15,8 @@ class PagerTest {
 
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
 
-    /** What the screen says of itself. */
-    private boolean isOpen = true;
-
     /** Null until keys are taken. */
     private String shownAtTaking;
-
-    @Test
-    void nobodyFindsOutHowLargeAScreenIsForAFewLines() {
-        isOpen = false;
-        assertThat(shown("1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n11\n12\n")).doesNotContain(QUESTION);
-        assertThat(shown("1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n11\n12\n13\n", 'q')).endsWith("\n12\n" + QUESTION);
-    }
 
     @Test
     void keysAreTakenBeforeTheQuestionIsShown() {
@@ -103,11 +93,6 @@ class PagerTest {
             @Override
             public int read(long waitMs) {
                 return presses.remove();
-            }
-
-            @Override
-            public boolean isOpen() {
-                return isOpen;
             }
 
             @Override

@@ -8,6 +8,7 @@ import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -44,12 +45,24 @@ class TerminalTest {
     }
 
     @Test
-    void oneCommandOnATerminalShowsBinaryDataInHexAndAPipeGetsTheBytes() throws IOException {
-        run("create /bin", "set -b /bin AP8bWzJK");
+    void onlyThePromptDumpsOrCutsDataAndOnlyAPipeGetsControlCharacters() throws IOException {
+        run("create /bin", "set -b /bin AP8bWzJK", "create /long " + "x".repeat(20_000) + "end");
+        Path script = Files.writeString(folder.resolve("script"), "get /long\n");
+        for (String words : List.of("-q get /long", "-q < '" + script + "'")) {
+            try (Conversation shell = Conversation.openOn(12, server.connectString(), words)) {
+                assertThat(shell.await("end\n")).endsWith("x".repeat(20_000));
+                assertThat(shell.awaitExit()).isZero();
+            }
+        }
         try (Conversation shell = Conversation.openOn(60, server.connectString(), "-q get /bin")) {
+            shell.await("\\u0000\ufffd\\u001b[2J\n");
+            assertThat(shell.awaitExit()).isZero();
+        }
+        try (Conversation shell = Conversation.open(true, server.connectString())) {
+            shell.await("(CONNECTED) 0] ");
+            shell.type("get /bin");
             shell.await("|00000000| 00 ff 1b 5b 32 4a                               |...[2J          |\n");
             shell.await("(6 bytes of binary data: get -x shows all, get -b as base64)\n");
-            assertThat(shell.awaitExit()).isZero();
         }
         assertThat(run("get /bin").out()).isEqualTo("\0\ufffd\u001b[2J\n");
     }
@@ -67,7 +80,7 @@ class TerminalTest {
     }
 
     @Test
-    void aListingStopsWhenTheScreenIsFull() throws IOException {
+    void aListingStopsWhenTheScreenIsFullOnlyAtThePrompt() throws IOException {
         run(IntStream.range(10, 40).mapToObj(i -> "create /n" + i).toArray(String[]::new));
         try (Conversation shell = Conversation.openOn(12, server.connectString(), "")) {
             shell.await("(CONNECTED) 0] ");
@@ -85,15 +98,10 @@ class TerminalTest {
             shell.await("zookeeper\n");
             shell.await("(CONNECTED) 2] ");
         }
-        try (Conversation shell = Conversation.openOn(12, server.connectString(), "-q --raw ls -R /")) {
+        try (Conversation shell = Conversation.openOn(12, server.connectString(), "-q ls -R /")) {
             assertThat(shell.await("/zookeeper/quota\n"))
                     .startsWith("/\n/n10\n")
                     .doesNotContain(MORE);
-            assertThat(shell.awaitExit()).isZero();
-        }
-        try (Conversation shell = Conversation.openOn(12, server.connectString(), "-q ls -R /")) {
-            shell.await(MORE);
-            shell.press("q");
             assertThat(shell.awaitExit()).isZero();
         }
     }
@@ -103,7 +111,9 @@ class TerminalTest {
         List<String> paths =
                 IntStream.range(1_000, 1_250).mapToObj(i -> "/n" + i).toList();
         run(paths.stream().map(path -> "create " + path).toArray(String[]::new));
-        try (Conversation shell = Conversation.openOn(12, server.connectString(), "-q ls -R /")) {
+        try (Conversation shell = Conversation.openOn(12, server.connectString(), "")) {
+            shell.await("(CONNECTED) 0] ");
+            shell.type("ls -R /");
             shell.await(MORE);
             StringBuilder listed = new StringBuilder();
             for (int page = 0; page < 20; page++) {
@@ -113,7 +123,7 @@ class TerminalTest {
                 }
                 listed.append(shell.await(MORE));
             }
-            assertThat(listed.toString().lines()).containsExactlyElementsOf(paths.subList(11, 231));
+            assertThat(listed.toString().lines()).containsExactlyElementsOf(paths.subList(10, 230));
         }
     }
 
