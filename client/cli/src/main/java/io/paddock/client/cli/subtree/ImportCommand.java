@@ -83,6 +83,9 @@ public final class ImportCommand implements Command {
         }
         if (run.counts().failures > 0) {
             throw new CommandFailure("Not imported: " + run.counts().failures + "; see above.", advice(run.counts()));
+        } else if (run.counts().numberWarnings > 0) {
+            throw new CommandFailure(
+                    "The import is incomplete: some sequence counters or versions stay too low; see above.");
         }
     }
 

@@ -68,6 +68,7 @@ final class ImportCounts {
             json.writeNumberField("ephemerals", ephemerals);
             json.writeNumberField("refused", failures);
             json.writeNumberField("unanswered", unanswered);
+            json.writeBooleanField("numbersMayRepeat", numberWarnings > 0);
         });
     }
 }

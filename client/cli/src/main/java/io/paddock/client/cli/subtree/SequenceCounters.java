@@ -151,12 +151,12 @@ final class SequenceCounters {
      * Advances the counters of the znodes whose children have all been imported, and removes their entries. A dry run only counts the
      * steps.
      *
-     * @param nameWarnings receives the warnings about names that look sequential but may not be
+     * @param nameWarnings receives the warnings about names that look sequential, although the counters in the file show that they are not
      */
     void advanceAll(Predicate<String> isFinished, Consumer<String> warnings, Consumer<String> nameWarnings)
             throws InterruptedException {
         List<Counter> due = readFinished(isFinished);
-        due.forEach(counter -> findHighestSuffix(counter, nameWarnings));
+        due.forEach(counter -> findHighestSuffix(counter, warnings));
         advance(due, counter -> counter.aboveChildSuffixes);
         advance(due, counter -> counter.wanted);
         for (Counter counter : due) {
@@ -169,7 +169,8 @@ final class SequenceCounters {
                 String problem = "create -s below " + counter.path
                         + " may fail, because its sequence counter cannot be advanced";
                 if (counter.refusal != null) {
-                    nameWarnings.accept(problem + ": " + counter.refusal);
+                    // If the file has counters, they show that these names are not sequential.
+                    (counts.lacksNumbers ? warnings : nameWarnings).accept(problem + ": " + counter.refusal);
                 } else {
                     warnings.accept(problem + overBudget(counter, counter.aboveChildSuffixes));
                 }

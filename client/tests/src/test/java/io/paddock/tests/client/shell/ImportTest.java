@@ -77,15 +77,15 @@ class ImportTest {
             assertThat(next(client, "/app/gaps")).isEqualTo("n-0000005000");
             assertThat(next(client, "/app/times")).isEqualTo("n-0000000001");
             assertThat(client.getChildren("/app/old").names()).hasSize(2);
-            assertThat(outcome.err()).hasLineCount(2).contains("/app/far", "0007000000", "/app/gaps");
-            assertThat(outcome.exitCode()).isZero();
+            assertThat(outcome.err()).hasLineCount(3).contains("/app/far", "0007000000", "/app/gaps");
+            assertThat(outcome.exitCode()).isEqualTo(1);
 
             importText(server, text);
             assertThat(next(client, "/app/old")).isEqualTo("n-0000005001");
 
             ShellOutcome denied = importText(server, HEADER + line("/kept", "null", 5) + lines("/kept/0000000001"));
             assertThat(denied.err()).contains("create -s", "/app/kept", "Insufficient permission");
-            assertThat(denied.exitCode()).isZero();
+            assertThat(denied.exitCode()).isEqualTo(1);
             assertThat(denied.out()).isEqualTo("Created 2, replaced 0, 0 are the same\n");
 
             ShellOutcome numbered = importText(
@@ -97,7 +97,8 @@ class ImportTest {
             assertThat(next(client, "/app/few")).isEqualTo("n-0000000030");
             assertThat(next(client, "/app/few/many")).isEqualTo(apache ? "n-0000000000" : "n-0007000000");
             assertThat(client.getData("/app/few/many").stat().version()).isEqualTo(apache ? 0 : 9);
-            assertThat(numbered.err()).contains("/app/few loses its TTL").hasLineCount(apache ? 3 : 1);
+            assertThat(numbered.err()).contains("/app/few loses its TTL").hasLineCount(apache ? 4 : 1);
+            assertThat(numbered.exitCode()).isEqualTo(apache ? 1 : 0);
         }
     }
 
@@ -122,6 +123,7 @@ class ImportTest {
                     "import --dry-run --counter-steps 100 " + file);
             assertThat(dry.err())
                     .contains("--counter-steps is 1e6", "Would use 125 of 1000000 steps", "Would use 90 of 100 steps");
+            assertThat(dry.exitCode()).isEqualTo(1);
             assertThat(client.blocking().exists("/app")).isEmpty();
 
             ShellOutcome real = run(server, "import --counter-steps 100 " + file);
@@ -129,9 +131,10 @@ class ImportTest {
                     .contains(
                             "Used 90 of 100 steps",
                             "/app/large may stay below 35",
-                            "It needs 35 steps, and 10 are left")
-                    .hasLineCount(4);
-            assertThat(real.exitCode()).isZero();
+                            "It needs 35 steps, and 10 are left",
+                            "The import is incomplete")
+                    .hasLineCount(5);
+            assertThat(real.exitCode()).isEqualTo(1);
             assertThat(next(client.blocking(), "/app/names")).isEqualTo("n-0000000062");
             assertThat(next(client.blocking(), "/app/small")).isEqualTo("n-0000000030");
             assertThat(next(client.blocking(), "/app/large")).isEqualTo("n-0000000000");
