@@ -5,6 +5,7 @@ import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.command.UnreadableZnodes;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
@@ -69,13 +70,14 @@ public final class DuCommand implements Command {
         }
         Comparator<Total> order = in.value("n") == null ? TREE_ORDER : LARGEST_FIRST;
         Output output = in.pagedOutput();
+        UnreadableZnodes unreadable = new UnreadableZnodes(output);
         PriorityQueue<Total> lastFirst = new PriorityQueue<>(order.reversed());
         long bytesLeft = Runtime.getRuntime().maxMemory() / 4 * 3;
         SubtreeWalk walk = new SubtreeWalk(in.client(), in.path(), true);
         while (walk.hasNext() && !output.isBroken()) {
             for (SubtreeWalk.Node node : in.blocking().await(walk.next())) {
                 if (node.refusal() != null) {
-                    output.error("Insufficient permission : " + node.path());
+                    unreadable.report(node.path());
                 } else if (node.depth() <= depthMax) {
                     long heapBytes = node.dataBytes() + node.nameChars() + ZNODE_BYTES * node.znodes();
                     Total total = new Total(node.path(), node.znodes(), node.dataBytes(), heapBytes);
@@ -93,6 +95,7 @@ public final class DuCommand implements Command {
             }
         }
         lastFirst.stream().sorted(order).forEach(output::show);
+        unreadable.failIfAny();
     }
 
     /** Compares paths in tree order: a parent comes directly before its subtree, and siblings are ordered by name. */

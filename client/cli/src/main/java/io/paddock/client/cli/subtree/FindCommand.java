@@ -7,6 +7,7 @@ import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.command.UnreadableZnodes;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
@@ -52,6 +53,7 @@ public final class FindCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         Filter filter = Filter.of(in, System.currentTimeMillis());
         Output output = in.pagedOutput();
+        UnreadableZnodes unreadable = new UnreadableZnodes(output);
         Walk.ofChildren(in.client()).run(in.path(), new Walk.Visitor<>() {
             @Override
             public boolean visit(Step step, Children children) {
@@ -63,7 +65,7 @@ public final class FindCommand implements Command {
 
             @Override
             public void refused(Step step, RefusedException failure) {
-                output.error("Insufficient permission : " + step.path());
+                unreadable.report(step.path());
             }
 
             @Override
@@ -71,5 +73,6 @@ public final class FindCommand implements Command {
                 return output.isBroken();
             }
         });
+        unreadable.failIfAny();
     }
 }

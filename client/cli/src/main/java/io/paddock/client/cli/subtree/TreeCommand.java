@@ -7,6 +7,7 @@ import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.command.UnreadableZnodes;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
@@ -71,6 +72,7 @@ public final class TreeCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         int depthMax = in.number("L", Integer.MAX_VALUE);
         Output output = in.pagedOutput();
+        UnreadableZnodes unreadable = new UnreadableZnodes(output);
         Walk.ofChildren(in.client(), depthMax).run(in.path(), new Walk.Visitor<>() {
             @Override
             public boolean visit(Step step, Children children) {
@@ -80,7 +82,7 @@ public final class TreeCommand implements Command {
 
             @Override
             public void refused(Step step, RefusedException failure) {
-                output.error("Insufficient permission : " + step.path());
+                unreadable.report(step.path());
             }
 
             @Override
@@ -88,5 +90,6 @@ public final class TreeCommand implements Command {
                 return output.isBroken();
             }
         });
+        unreadable.failIfAny();
     }
 }

@@ -68,6 +68,21 @@ class SubtreeCommandsTest {
     }
 
     @Test
+    void aListingThatSkipsAnUnreadableSubtreeShowsTheRestAndFails() throws IOException {
+        List<String> listings = List.of("tree /app", "du /app", "find /app");
+        for (String listing : listings) {
+            assertThat(run(listing).exitCode()).as(listing).isZero();
+        }
+        run("setAcl /app/a world:anyone:a");
+        for (String listing : listings) {
+            ShellOutcome outcome = run(listing);
+            assertThat(outcome.out()).as(listing).contains("null").doesNotContain("deep");
+            assertThat(outcome.err()).startsWith("Insufficient permission : /app/a\nThe result is incomplete");
+            assertThat(outcome.exitCode()).as(listing).isEqualTo(1);
+        }
+    }
+
+    @Test
     void subtreesAreCounted() throws IOException {
         assertThat(run("du --json /app").out()).isEqualTo("""
                 {"path":"/app","bytes":13,"nodes":6}
@@ -275,7 +290,7 @@ class SubtreeCommandsTest {
     }
 
     @Test
-    void aFailedCommandExitsWithOneButASkippedZnodeIsNoFailure() throws IOException {
+    void aFailedOrIncompleteCommandExitsWithOne() throws IOException {
         run("create /app/hidden x", "create /app/hidden/child", "setAcl /app/hidden ip:10.0.0.1:r");
         run("create /kept x world:anyone:cr", "create /kept/child");
         ShellOutcome deleteAll = run("deleteall /kept");
@@ -292,7 +307,7 @@ class SubtreeCommandsTest {
         for (String line : List.of("du /app", "find /app", "tree /app")) {
             ShellOutcome skipped = run(line);
             assertThat(skipped.err()).contains("Insufficient permission : /app/hidden");
-            assertThat(skipped.exitCode()).as(line).isZero();
+            assertThat(skipped.exitCode()).as(line).isEqualTo(1);
         }
     }
 
