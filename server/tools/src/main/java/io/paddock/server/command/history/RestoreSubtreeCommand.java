@@ -106,8 +106,10 @@ public final class RestoreSubtreeCommand implements Subcommand {
                     : "Run the command again; it skips what is already restored.";
             throw new IOException(e.getMessage() + ". " + advice, e);
         }
+        // A backup cannot show which numbers were issued after its end.
+        boolean mayRepeat = counts.numberWarnings() > 0 || counts.lacksNumbers() || source instanceof BackupSource;
         if (json) {
-            terminal.json(Map.of("summary", fields(counts, zxid)));
+            terminal.json(Map.of("summary", fields(counts, zxid, mayRepeat)));
         } else {
             print(terminal, counts);
         }
@@ -120,7 +122,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
                     + ". Sequence numbers and versions that were issued later in " + root
                     + " can repeat. If there are any, take another backup and repeat the restore.");
         }
-        return counts.refused() > 0 || counts.numberWarnings() > 0 || counts.lacksNumbers() ? Exit.WARNING : Exit.OK;
+        return counts.refused() > 0 || mayRepeat ? Exit.WARNING : Exit.OK;
     }
 
     /** Throws if the parent is missing. Otherwise the preview would list znodes that cannot be created. */
@@ -141,7 +143,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
         }
     }
 
-    private Map<String, Object> fields(SubtreeImport.Counts counts, long zxid) {
+    private Map<String, Object> fields(SubtreeImport.Counts counts, long zxid, boolean mayRepeat) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("before", Zxid.toHex(zxid));
         fields.put("applied", apply);
@@ -150,7 +152,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
         fields.put("unchanged", counts.same());
         fields.put("ephemerals", counts.ephemerals());
         fields.put("refused", counts.refused());
-        fields.put("numbers_may_repeat", counts.numberWarnings() > 0 || counts.lacksNumbers());
+        fields.put("numbers_may_repeat", mayRepeat);
         fields.put("raised_versions", counts.raisedVersions());
         fields.put("counter_steps", counts.counterSteps());
         return fields;

@@ -210,8 +210,10 @@ class HistoryCommandTest {
                 .extracting(change -> change.get("op").asText())
                 .containsExactly("delete", "setData", "setData", "create");
         assertThat(run.exitCode()).isZero();
-        Run restore = paddock("restore-subtree /saved --apply --to /copy --before " + mistake + " --dir " + backups);
-        assertThat(restore.exitCode()).isZero();
+        Run restore =
+                paddock("restore-subtree /saved --apply --json --to /copy --before " + mistake + " --dir " + backups);
+        assertThat(restore.exitCode()).isEqualTo(3);
+        assertThat(restore.out()).contains("\"numbers_may_repeat\":true");
         assertThat(restore.err()).contains("The backups end at zxid 0x", "can repeat");
         assertThat(data("/copy")).asString(UTF_8).isEqualTo("1");
         write(Op.SET_DATA, Requests.setData("/copy", null, 3)); // Only the later backup has version 2.
