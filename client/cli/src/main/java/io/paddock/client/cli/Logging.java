@@ -1,6 +1,8 @@
 package io.paddock.client.cli;
 
+import io.paddock.client.cli.output.OutputTarget;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -14,11 +16,20 @@ final class Logging {
     static final String CONFIGURATION = "logback.configurationFile";
 
     private static final String FILE = "paddock.shell.log";
+    private static final String STREAM = "paddock.shell.logStream";
+
+    /** Stays open, because the reader of a named pipe would otherwise exit before Logback opens the pipe. */
+    private static OutputStream checkedFile;
 
     private Logging() {}
 
     /** What is wrong with it, as a sentence; null if nothing is. The file may be null. */
     static String set(boolean verbose, String file) {
+        if (file != null && OutputTarget.isStandardOutput(file)) {
+            System.setProperty(STREAM, "System.out");
+            choose("verbose.xml");
+            return null;
+        }
         if (file != null) {
             System.setProperty(FILE, file);
             choose("log-file.xml");
@@ -39,8 +50,7 @@ final class Logging {
 
     private static String complaint(String file) {
         try {
-            Files.newOutputStream(Path.of(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND)
-                    .close();
+            checkedFile = Files.newOutputStream(Path.of(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             return null;
         } catch (NoSuchFileException e) {
             return "The log cannot be written to " + file + ": the directory does not exist.";

@@ -8,10 +8,12 @@ import io.paddock.client.cli.connection.Connection;
 import io.paddock.client.cli.connection.ConnectionSettings;
 import io.paddock.client.cli.output.Format;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.OutputTarget;
 import io.paddock.client.cli.output.Sink;
 import io.paddock.client.cli.output.StreamSink;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.shell.Shell;
+import io.paddock.client.cli.subtree.ExportCommand;
 import io.paddock.client.cli.terminal.Cancellation;
 import io.paddock.client.cli.terminal.LateScreen;
 import io.paddock.client.cli.terminal.TerminalConsole;
@@ -157,7 +159,8 @@ public final class Main {
     }
 
     private int work(Sink sink, Screen screen, ConnectionSettings settings) throws IOException, InterruptedException {
-        Output output = new Output(sink, options.format(), style(), options.quiet() || wantsJson());
+        boolean quiet = options.quiet() || wantsJson() || ExportCommand.usesStandardOutput(options.command());
+        Output output = new Output(sink, options.format(), style(), quiet);
         Connection connection = new Connection(settings, output);
         Shell shell = new Shell(Commands.table(), connection, output, new Invoker(connection, output, screen));
         if (!options.command().isEmpty()) {
@@ -176,6 +179,9 @@ public final class Main {
         }
         connection.leave();
         output.flush();
+        if (shell.exitCode() == 0 && output.isBroken() && OutputTarget.standardOutputIsStored()) {
+            return refuse(output, "Cannot write standard output, so the output is incomplete. Check the disk.", 1);
+        }
         return shell.exitCode();
     }
 

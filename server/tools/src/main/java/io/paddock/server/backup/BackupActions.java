@@ -1,9 +1,7 @@
 package io.paddock.server.backup;
 
-import io.paddock.common.BusyFiles;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.Zxid;
-import io.paddock.server.export.SubtreeExport;
 import io.paddock.server.storage.BackupStatus;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.files.ChangeFailure;
@@ -16,12 +14,10 @@ import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.tree.Tree;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -95,6 +91,9 @@ public final class BackupActions {
     }
 
     private void take(BackupCall.Take call, DataDirs directories, Committed end) throws BackupProblem, IOException {
+        if (call.folder.toString().equals("-")) {
+            throw new BackupProblem("A backup is a directory, so it cannot go to standard output. Name a directory.");
+        }
         BackupFolder folder = new BackupFolder(call.folder);
         try (Closeable lock = folder.lock(locking, err)) {
             assert lock != null;
@@ -269,33 +268,24 @@ public final class BackupActions {
     }
 
     private void export(BackupCall.Export call) throws BackupProblem, IOException {
+        ExportDestination destination = ExportDestination.of(call.file, out);
         Moment moment = call.moment();
         Backup backup = new BackupFolder(call.folder).holding(moment);
         backup.check();
         RebuiltTree rebuilt = rebuild(backup, moment);
-        // The file is created owner-only, because ACLs contain password hashes.
         Path file = call.file;
-        if (Files.exists(file)) {
-            throw new BackupProblem(file + " exists already.");
-        }
         io.paddock.common.Path root = io.paddock.common.Path.of(call.path);
         if (rebuilt.tree().find(root) == Tree.NONE) {
             throw new BackupProblem("There was no znode " + root + " at that moment.");
         }
-        Path unfinished = PrivateFiles.createFile(file.resolveSibling(file.getFileName() + ".part"));
-        int count;
-        try (OutputStream to = Files.newOutputStream(unfinished, StandardOpenOption.WRITE)) {
-            count = SubtreeExport.writeFile(rebuilt.tree(), root, to);
-        } catch (IOException e) {
-            BusyFiles.delete(unfinished);
-            throw e;
-        }
-        BusyFiles.move(unfinished, file);
+        int count = destination.write(rebuilt.tree(), root);
+        PrintStream report = destination.isStandardOutput() ? err : out;
         if (call.json) {
-            out.print(BackupJson.exported(backup, rebuilt, count, file));
+            report.print(BackupJson.exported(backup, rebuilt, count, file));
             return;
         }
-        out.println("Wrote " + count + " znodes of " + Zxid.toHex(rebuilt.tree().lastZxid()) + ", "
+        report.println("Wrote " + count + " znodes of "
+                + Zxid.toHex(rebuilt.tree().lastZxid()) + ", "
                 + Manifest.timeOf(new Manifest.Point(rebuilt.tree().lastZxid(), rebuilt.timeMs())) + ", to " + file);
     }
 }

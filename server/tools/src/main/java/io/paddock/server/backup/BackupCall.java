@@ -66,7 +66,7 @@ public abstract sealed class BackupCall {
         @Parameters(index = "1", paramLabel = "PATH", description = "The top of the subtree.")
         String path;
 
-        @Parameters(index = "2", paramLabel = "FILE", description = "The new file.")
+        @Parameters(index = "2", paramLabel = "FILE", description = "The new file; - for standard output.")
         Path file;
     }
 }

@@ -6,6 +6,8 @@ import io.paddock.server.storage.log.InspectedLog;
 import io.paddock.server.storage.log.InspectedLog.Flaw;
 import io.paddock.server.storage.log.LogCopy;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
@@ -34,6 +36,10 @@ final class LogChop {
         }
         out.line(LogDump.headerLine(log));
         Path target = file.resolveSibling(file.getFileName() + ".chopped" + zxid);
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)
+                && !Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
+            throw new Failure(Failure.FAILED, target + " exists and is not a regular file. Move it, and try again.");
+        }
         try (LogCopy copy = new LogCopy(FileDisk.ownerOnly(), target, log.header())) {
             if (!copyUpTo(zxid, copy)) {
                 out.line("Got exception: Failed to chop " + file.getFileName());

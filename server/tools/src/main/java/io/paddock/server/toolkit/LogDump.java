@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.NoSuchElementException;
 import java.util.Scanner;
@@ -52,7 +53,7 @@ final class LogDump {
             return dump(null);
         }
         Path target = file.resolveSibling(file.getFileName() + ".fixed");
-        if (Files.exists(target)) {
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new Failure(Failure.FAILED, "Recovery file " + target + " already exists or not writable");
         }
         begin();

@@ -596,6 +596,22 @@ class BackupTest {
     }
 
     @Test
+    void anExportGoesToStandardOutputAloneAndReplacesNoLink() throws IOException {
+        server.create(3);
+        take();
+        java.nio.file.Path file = folder.resolve("part.jsonl");
+        call(target, "", "export", backups, "/n2", file);
+        assertThat(call(target, "", "export", backups, "/n2", "-").out()).isEqualTo(Files.readString(file));
+
+        java.nio.file.Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("missing"));
+        assertThat(call(target, "", "export", backups, "/n2", link).err()).contains("is a link to a missing file");
+        assertThat(link).isSymbolicLink();
+        assertThat(call(target, "", "export", backups, "/n2", "/dev/null").out())
+                .startsWith("Wrote 1 znodes");
+        assertThat(call(target, "", "take", "-").err()).contains("cannot go to standard output");
+    }
+
+    @Test
     void anExportEscapesOnlyCharactersOutsideTheBmp() throws IOException {
         byte[] data = "é 😀".getBytes(StandardCharsets.UTF_8);
         server.add(new Txn.Create(OpCode.CREATE, Path.of("/text"), data, Acl.OPEN, false, -1, 0));

@@ -58,6 +58,18 @@ class TxnLogToolkitTest {
     }
 
     @Test
+    void aCopyOfALogReplacesNoLink() throws IOException {
+        Path log = ToolResult.copy("flip-payload/data/version-2/log.1", folder);
+        Path fixed = Files.createSymbolicLink(Path.of(log + ".fixed"), folder.resolve("missing"));
+        Path chopped = Files.createSymbolicLink(Path.of(log + ".chopped6"), log);
+        assertThat(ToolResult.program(TxnLogToolkit::run, "-ry", log).err()).contains("already exists");
+        assertThat(ToolResult.program(TxnLogToolkit::run, "-c", "-z", "6", log).err())
+                .contains("not a regular file");
+        assertThat(fixed).isSymbolicLink();
+        assertThat(chopped).isSymbolicLink();
+    }
+
+    @Test
     void answeringNoKeepsTheWrongChecksum() throws IOException {
         Path log = ToolResult.copy("flip-payload/data/version-2/log.1", folder);
         ToolResult repair = ToolResult.withAnswers("perhaps\nNo\n", TxnLogToolkit::run, "--recover", log);

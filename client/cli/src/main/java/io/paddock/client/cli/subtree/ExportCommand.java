@@ -6,12 +6,18 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.output.Message;
+import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.OutputTarget;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 /**
  * {@code export}: a subtree as lines of JSON, parents before their children. Until it is complete the file has {@code .part}
@@ -22,7 +28,7 @@ public final class ExportCommand implements Command {
     private static final CommandSpec SPEC = CommandSpec.of(
                     "export",
                     "[--resume] [--overwrite] [--dry-run] path file",
-                    "Writes a subtree to a file, with data and access control lists.")
+                    "Writes a subtree with its ACLs to a file; - is standard output.")
             .longOption("resume", null, "Resume an interrupted export")
             .longOption("overwrite", null, "Replace an existing file or partial export")
             .longOption("dry-run", null, "Only report the size")
@@ -52,32 +58,93 @@ public final class ExportCommand implements Command {
         } else {
             run = export(in, root);
         }
-        in.output().show(summary(in, root, run));
-        if (!run.isWhole()) {
+        if (in.has("dry-run") || !OutputTarget.isStandardOutput(in.word(1))) {
+            in.output().show(summary(in, root, run));
+        }
+        if (run.refused() > 0) {
             throw new CommandFailure(
                     "Not exported: " + run.refused()
                             + " znodes that you have no permission to read, and their descendants.",
                     "Run addauth as a user with read permission.");
+        } else if (run.masked() > 0) {
+            throw new CommandFailure("The export is incomplete: it lacks the password hashes of some ACLs.");
         }
     }
 
+    /** Whether these words are an export to standard output, which must then carry nothing else. */
+    public static boolean usesStandardOutput(List<String> words) {
+        return !words.isEmpty()
+                && words.get(0).equals(SPEC.name())
+                && words.stream().skip(1).anyMatch(OutputTarget::isStandardOutput);
+    }
+
     private static ExportRun export(Invocation in, String root) throws CommandFailure, InterruptedException {
-        Path path = Path.of(in.word(1));
+        try {
+            OutputTarget target = OutputTarget.of(Path.of(in.word(1)));
+            if (target.kind() != OutputTarget.Kind.FILE && in.has("resume")) {
+                throw new CommandFailure("--resume needs a regular file, but " + target.path() + " is a stream.");
+            }
+            return switch (target.kind()) {
+                case FILE -> toFile(in, root, target.path());
+                case STREAM -> toStream(in, root, target.path());
+                case STANDARD_OUTPUT -> toStandardOutput(in, root);
+            };
+        } catch (NoSuchFileException e) {
+            throw new CommandFailure(
+                    "The export cannot be written: the directory of " + e.getFile() + " does not exist.");
+        } catch (IOException | UncheckedIOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException(); // Ctrl-C has closed the stream.
+            }
+            Throwable reason = e instanceof UncheckedIOException ? e.getCause() : e;
+            throw new CommandFailure("The export cannot be written: " + reason.getMessage());
+        }
+    }
+
+    private static ExportRun toFile(Invocation in, String root, Path path)
+            throws IOException, CommandFailure, InterruptedException {
         try (ExportFile file = ExportFile.open(path, new ExportHeader(root), in.has("resume"), in.has("overwrite"))) {
             ExportRun run = new ExportRun(in.client(), in.output(), root, file.earlier(), expected(in, root));
-            boolean legacy = in.has("legacy");
-            run.walk(node -> file.write(legacy ? node.legacy() : node));
+            run.walk(node -> file.write(inChosenFormat(in, node)));
             file.complete();
             return run;
         } catch (InterruptedException e) {
             in.output().hint("export --resume continues the partial export.");
             throw e;
-        } catch (NoSuchFileException e) {
-            throw new CommandFailure(
-                    "The export cannot be written: the directory of " + e.getFile() + " does not exist.");
-        } catch (IOException | UncheckedIOException e) {
-            throw new CommandFailure("The export cannot be written: " + e.getMessage());
         }
+    }
+
+    private static ExportRun toStream(Invocation in, String root, Path path)
+            throws IOException, CommandFailure, InterruptedException {
+        try (Writer out = Files.newBufferedWriter(path, StandardOpenOption.WRITE)) {
+            out.write(new ExportHeader(root).line());
+            ExportRun run = new ExportRun(in.client(), in.output(), root, null, expected(in, root));
+            run.walk(node -> out.write(inChosenFormat(in, node).line()));
+            return run;
+        }
+    }
+
+    private static ExportRun toStandardOutput(Invocation in, String root) throws CommandFailure, InterruptedException {
+        Output output = in.output();
+        if (!output.isQuiet() && !in.isInteractive()) {
+            throw new CommandFailure("Standard output also carries the shell's prompts, so no import could read this"
+                    + " export. Start the shell with -q, or name a file.");
+        }
+        output.text(new ExportHeader(root).line());
+        // On a terminal, a progress bar would end up among the lines.
+        long expected = output.isTerminal() ? ExportRun.NO_PROGRESS : expected(in, root);
+        ExportRun run = new ExportRun(in.client(), output, root, null, expected);
+        run.walk(node -> {
+            output.text(inChosenFormat(in, node).line());
+            if (output.isBroken()) {
+                throw new IOException("standard output is closed, or its disk is full.");
+            }
+        });
+        return run;
+    }
+
+    private static ExportedNode inChosenFormat(Invocation in, ExportedNode node) {
+        return in.has("legacy") ? node.legacy() : node;
     }
 
     /** For who watches; old servers cannot count. */

@@ -21,6 +21,9 @@ import java.util.concurrent.CompletableFuture;
  */
 final class ExportRun {
 
+    /** As the expected number of znodes: shows no progress bar. */
+    static final long NO_PROGRESS = -1;
+
     private static final int SHOWN_MAX = 20;
 
     private final Client client;
@@ -57,7 +60,9 @@ final class ExportRun {
                         return false; // The server's own.
                     }
                     take(walk.window(), step.path(), content, receiver);
-                    progress.show(nodes, expected, nodes);
+                    if (expected != NO_PROGRESS) {
+                        progress.show(nodes, expected, nodes);
+                    }
                     return true;
                 }
 
@@ -137,11 +142,6 @@ final class ExportRun {
         CompletableFuture<NodeData> data =
                 known == null ? window.data(path, children.stat()) : CompletableFuture.completedFuture(known);
         return data.thenCombine(window.acl(path), (read, acl) -> new Content(children, read, acl));
-    }
-
-    /** Everything was read and written. */
-    boolean isWhole() {
-        return refused == 0;
     }
 
     String summary() {

@@ -22,7 +22,9 @@ final class HistoryFile {
         reader.setVariable(LineReader.HISTORY_FILE_SIZE, LINES_MAX);
         Path file = file();
         if (file != null && isReadable(file)) {
+            Path target;
             try {
+                target = file.toRealPath(); // JLine shortens the file by replacing it, which must not replace a link.
                 history.clean(file, file.equals(defaultFile()));
             } catch (IOException e) {
                 sink.err("Cannot remove passwords from the history file " + file + ": " + e
@@ -31,7 +33,7 @@ final class HistoryFile {
                 return;
             }
             if (Files.isWritable(file)) {
-                reader.setVariable(LineReader.HISTORY_FILE, file);
+                reader.setVariable(LineReader.HISTORY_FILE, target);
             }
         }
     }
@@ -54,7 +56,7 @@ final class HistoryFile {
             PrivateFiles.createFile(file);
             return true;
         } catch (FileAlreadyExistsException e) {
-            return Files.isReadable(file);
+            return Files.isRegularFile(file) && Files.isReadable(file);
         } catch (IOException e) {
             return false;
         }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,26 @@ class HistoryFileTest {
                     .contains("Cannot remove passwords from the history file " + file, "Make the file writable")
                     .doesNotContain("sesame");
         }
+    }
+
+    @Test
+    void aLinkSurvivesWhenItsFileIsShortened() throws IOException {
+        assumeTrue(Conversation.hasTerminals(), "the program script makes the pseudo-terminal");
+        Path file = Files.write(
+                folder.resolve("history"),
+                IntStream.range(0, 3_000).mapToObj(i -> "ls /" + i).toList());
+        Path link = Files.createSymbolicLink(folder.resolve("link"), file);
+
+        try (ServerProcess server =
+                        ServerSetup.of(Installation.paddock(), folder).start();
+                Conversation shell = Conversation.openWithHistory(server.connectString(), link)) {
+            shell.await("(CONNECTED) 0] ");
+            shell.type("quit");
+            shell.awaitExit();
+        }
+
+        assertThat(link).isSymbolicLink();
+        assertThat(Files.readAllLines(file)).hasSizeLessThan(3_000).endsWith("quit");
     }
 
     @Test

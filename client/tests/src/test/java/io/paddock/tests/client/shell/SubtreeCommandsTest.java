@@ -152,18 +152,6 @@ class SubtreeCommandsTest {
     }
 
     @Test
-    void znodesAreFoundByNameOwnerAndAge() throws IOException {
-        assertThat(run("find /app --name a*").out()).isEqualTo("/app\n/app/a\n/app/acl\n");
-        // Quiet, create says the path too.
-        assertThat(run("create -e /app/mine", "find /app --owner any --name mine")
-                        .out())
-                .isEqualTo("/app/mine\n/app/mine\n");
-        assertThat(run("find /app --older 1d").out()).isEmpty();
-        assertThat(run("find / --newer 1d --larger 5").out()).isEqualTo("/app/a\n");
-        assertThat(run("find /app --older soon").err()).isEqualTo("soon is not a duration: write 30s, 5m, 2h or 7d.\n");
-    }
-
-    @Test
     void deleteAllRefusesAZnodeThatServersNeverDeleteBeforeTheFirstDelete() throws IOException {
         String before = run("setquota -n 100 /app", "ls -R /").out();
         List<String> refused = List.of("/", "/zookeeper", "/zookeeper/quota");
@@ -197,6 +185,18 @@ class SubtreeCommandsTest {
                         .err()
                         .lines())
                 .containsExactly("Insufficient permission : /new/dir/secret", "Insufficient permission : /new");
+    }
+
+    @Test
+    void znodesAreFoundByNameOwnerAndAge() throws IOException {
+        assertThat(run("find /app --name a*").out()).isEqualTo("/app\n/app/a\n/app/acl\n");
+        // Quiet, create says the path too.
+        assertThat(run("create -e /app/mine", "find /app --owner any --name mine")
+                        .out())
+                .isEqualTo("/app/mine\n/app/mine\n");
+        assertThat(run("find /app --older 1d").out()).isEmpty();
+        assertThat(run("find / --newer 1d --larger 5").out()).isEqualTo("/app/a\n");
+        assertThat(run("find /app --older soon").err()).isEqualTo("soon is not a duration: write 30s, 5m, 2h or 7d.\n");
     }
 
     @Test
@@ -255,7 +255,7 @@ class SubtreeCommandsTest {
         Path file = folder.resolve("app.jsonl");
         run("create /secret x", "create /secret/below y", "setAcl /secret world:anyone:r,digest:bob:aGFzaA==:cdrwa");
         ShellOutcome export = run("export / " + file);
-        assertThat(export.exitCode()).isZero();
+        assertThat(export.exitCode()).isEqualTo(1);
         assertThat(export.err()).startsWith("ACLs with masked password hashes: 1.");
 
         run("deleteall /app");
