@@ -1,4 +1,26 @@
 ---
+# Source: paddock/templates/networkpolicy.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: "paddock"
+  labels:
+    app.kubernetes.io/name: paddock
+    app.kubernetes.io/instance: "paddock"
+spec:
+  podSelector:
+    matchLabels: {app: "paddock"}
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{port: 2888}, {port: 3888}, {port: 8080}]
+      from:
+        - podSelector:
+            matchLabels: {app: "paddock"}
+    - ports:
+        - port: 2181
+    - ports: [{port: 7000}]
+
+---
 # Source: paddock/templates/poddisruptionbudget.yaml
 apiVersion: policy/v1
 kind: PodDisruptionBudget

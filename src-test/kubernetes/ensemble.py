@@ -41,6 +41,9 @@ class Ensemble:
         pods = eventually("the list of pods", lambda: self.ns.get(f"pods?labelSelector=app%3D{self.name}"))
         return {pod["metadata"]["name"]: pod for pod in pods["items"]}
 
+    def session_secret(self):
+        return self.ns.sh(f"kubectl exec {self.name}-0 -- cat /session/session.secret").split()[-1]
+
     def identities(self):
         """Changes when a pod is replaced or a container restarts."""
         return {name: pod["status"]["containerStatuses"][0]["containerID"] for name, pod in self.pods().items()}

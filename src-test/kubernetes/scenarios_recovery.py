@@ -41,7 +41,7 @@ def recovery(ns):
     locks = Locks(ns, f"kubectl exec -i {ensemble.client_pod()} --", "paddock-client:2181")
     locks.ask("hold")
     # The job must also find the files that the servers' configuration names.
-    ns.write("session.secret", f"accept {secrets.token_hex(32)}\n")
+    ns.write("session.secret", f"{ensemble.session_secret()}\naccept {secrets.token_hex(32)}\n")
     ns.follow("Session secret")
     locks.ask("verify", *servers)
     prometheus = Prometheus(ns)

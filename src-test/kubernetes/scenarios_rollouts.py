@@ -29,13 +29,14 @@ def install(ns):
         commonLabels={"team": "storage"},
         serviceAccount={"create": True},
         service={"type": "NodePort", "annotations": {"note": "true"}},
-        networkPolicy={"enabled": True, "clientsFrom": [{"podSelector": {"matchLabels": {"app": "client"}}}]},
+        networkPolicy={"clientsFrom": [{"podSelector": {"matchLabels": {"app": "client"}}}]},
         imagePullPolicy="IfNotPresent",
         readinessProbe={"periodSeconds": 2},
         config={"admin.serverAddress": "127.0.0.1"},
     )
     client, prometheus = ensemble.client(), Prometheus(ns)
     expect("Mode: " in ns.sh("kubectl exec paddock-0 -- zkServer.sh status"), "status shows no mode")
+    eventually("a generated secret", lambda: "every server issues" in ns.sh("kubectl exec paddock-0 -- paddock status", check=False))
     expect("paddock-replica" in ns.sh("kubectl exec paddock-0 -- jstack 1 | grep paddock-"), "jstack shows no server")
     ns.sh("kubectl exec paddock-0 -- paddock history / --limit 1")  # The server's user needs no setting and no password.
     for pod in ensemble.pods():
@@ -182,7 +183,7 @@ def sasl(ns):
     expect("sasl: app" in ns.sh("kubectl exec paddock-0 -- zkCli.sh whoami"), "the shell in the pod has no SASL identity")
     ns.refuses("kubectl exec paddock-0 -- env -u CLIENT_JVMFLAGS zkCli.sh get /greeting", "(?i)auth")
     ns.sh("kubectl exec paddock-0 -- grep -x quorum.auth.serverRequireSasl=true /conf/zoo.cfg")
-    ns.write("session.secret", "a-secret-only-for-this-scenario-0123456789")
+    ns.write("session.secret", f"{ensemble.session_secret()}\naccept a-secret-only-for-this-scenario-0123456789")
     ns.follow("Session secret", 0)
     eventually("the servers share a session secret", lambda: "every server issues" in ns.sh("kubectl exec paddock-0 -- paddock status", check=False))
     finish(ensemble, client, prometheus)

@@ -3,13 +3,10 @@
 import base64
 import io
 import json
-import re
 import shutil
 import subprocess
 import tempfile
-import threading
 import unittest
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import yaml
@@ -18,6 +15,7 @@ import chart_docs
 from chart_docs import CHART
 from checks import expect
 from manual import ROOT
+from mock_cluster import mock_cluster
 
 PLAINTEXT = {}
 BOTH_PORTS = {"tls": {"secretName": "tls", "plaintextClients": True}}
@@ -58,27 +56,6 @@ class Refused(Exception):
     """helm failed. The message is its error output."""
 
 
-class EmptyCluster(BaseHTTPRequestHandler):
-    """Answers the chart's lookups as the API server of an empty namespace does."""
-
-    def do_GET(self):
-        kinds = ("Pod", "PersistentVolumeClaim", "StatefulSet")
-        answer = {
-            "v1": {"resources": [{"name": f"{kind.lower()}s", "kind": kind, "namespaced": True} for kind in kinds]},
-            "persistentvolumeclaims": {"apiVersion": "v1", "kind": "PersistentVolumeClaimList", "items": []},
-            "version": {"major": "1", "minor": "34", "gitVersion": "v1.34.0"},
-            "api": {"versions": ["v1"]},
-            "apis": {"groups": []},
-        }.get(self.path.split("?")[0].split("/")[-1])
-        self.send_response(200 if answer else 404)
-        self.send_header("Content-Type", "application/json")
-        self.end_headers()
-        self.wfile.write(json.dumps(answer or {}).encode())
-
-    def log_message(self, *arguments):
-        pass
-
-
 def helm(*arguments, values=None):
     text = json.dumps(values or {}, ensure_ascii=False)
     result = subprocess.run(["helm", *arguments, "--values", "-"], input=text, capture_output=True, encoding="utf-8")
@@ -115,13 +92,22 @@ def selects(selector, metadata):
 
 
 def render_in(cluster, values):
-    """The scenarios meet the checks on a cluster. For all their cases, a copy of the chart looks up objects by "Kind/name" in its values."""
-    lookup = r'lookup "[\w/]+" "(\w+)" (\S*)\.Release\.Namespace (\$\w+|\([^()]*\))'
-    with tempfile.TemporaryDirectory() as directory:
-        chart = shutil.copytree(CHART, Path(directory) / "paddock")
-        for template in (chart / "templates").iterdir():
-            template.write_text(re.sub(lookup, r'(get \2.Values.global (print "\1/" \3) | default dict)', template.read_text()))
-        return render({**values, "global": cluster}, chart=chart)
+    """Renders with lookups in a cluster that has these objects, by "Kind/name". The scenarios meet only some of these cases."""
+    with mock_cluster(cluster) as options:
+        return parse(helm("template", "paddock", CHART, *options, values=values))
+
+
+def session_secret(objects):
+    """Returns the name of the servers' Secret, and its text if the release has that Secret."""
+    spec = objects["StatefulSet/paddock"]["spec"]["template"]["spec"]
+    name = next((volume["secret"]["secretName"] for volume in spec["volumes"] if volume["name"] == "session-secret"), None)
+    expect((name is not None) == ("sessionSecretFile=/session/" in json.dumps(spec)), "the volume and the key disagree")
+    secret = objects.get(f"Secret/{name}")
+    return name, secret and base64.b64decode(secret["data"]["session.secret"]).decode()
+
+
+def named(kind, name, **fields):
+    return {f"{kind}/{name}": {"metadata": {"name": name}, **fields}}
 
 
 def pods(statefulset, down=()):
@@ -248,14 +234,78 @@ class RenderingTest(unittest.TestCase):
         self.assertEqual(result.stdout, "hostname: paddock-1\n", result.stderr)
 
     def test_recovery_job_cannot_be_installed(self):
-        with HTTPServer(("127.0.0.1", 0), EmptyCluster) as server, tempfile.NamedTemporaryFile() as empty:
-            threading.Thread(target=server.serve_forever).start()
-            cluster = ("--kubeconfig", empty.name, "--kube-apiserver", f"http://127.0.0.1:{server.server_port}")
-            try:
-                with self.assertRaisesRegex(Refused, "must not become part of a release"):
-                    helm("install", "paddock", CHART, "--dry-run=server", *cluster, values={"stopped": True, "recovery": {"pod": 0}})
-            finally:
-                server.shutdown()
+        with mock_cluster({}) as options, self.assertRaisesRegex(Refused, "must not become part of a release"):
+            helm("install", "paddock", CHART, *options, values={"stopped": True, "recovery": {"pod": 0}})
+
+    def test_a_new_ensemble_gets_a_session_secret_and_keeps_it(self):
+        installed = render_in(named("PersistentVolumeClaim", "data-paddock-two-0"), {})
+        name, text = session_secret(installed)
+        self.assertRegex(text, r"^\w{64}\n$")
+        self.assertNotEqual(session_secret(render_in({}, {}))[1], text)
+        secret = {f"Secret/{name}": installed[f"Secret/{name}"]}
+        self.assertEqual(secret[f"Secret/{name}"]["metadata"]["annotations"], {"helm.sh/resource-policy": "keep"})
+        for state, cluster in {
+            "upgrade": installed,
+            "grown volumes": secret | pods(installed["StatefulSet/paddock"]),
+            "reinstallation": secret | named("PersistentVolumeClaim", "data-paddock-0"),
+        }.items():
+            with self.subTest(state):
+                again = render_in(cluster, {})
+                self.assertEqual(session_secret(again), (name, text))
+                self.assertEqual(again["StatefulSet/paddock"], installed["StatefulSet/paddock"])
+        with self.assertRaisesRegex(Refused, f"{name} is missing"):
+            render_in({"StatefulSet/paddock": installed["StatefulSet/paddock"]}, {})
+
+    def test_no_session_secret_is_generated_for_existing_data_or_without_a_cluster(self):
+        old = render()
+        self.assertEqual(session_secret(old), (None, None))
+        for cluster, values in (
+            (old, {}),
+            (old | named("Secret", "paddock-generated-session-secret"), {}),
+            (pods(old["StatefulSet/paddock"]), {}),
+            (named("PersistentVolumeClaim", "data-paddock-2"), {}),
+            ({}, {"replicas": 1, "storage": {"existingClaim": "mine"}}),
+            ({}, {"config": {"sessionSecretFile": "/mine"}}),
+        ):
+            with self.subTest(cluster=list(cluster), values=values):
+                self.assertEqual(session_secret(render_in(cluster, values)), (None, None))
+
+    def test_only_a_rotation_replaces_the_generated_session_secret(self):
+        installed = render_in({}, {})
+        values = {"sessionSecret": {"secretName": "mine"}}
+
+        def upgraded(text):
+            own = named("Secret", "mine", data={"session.secret": base64.b64encode(text.encode()).decode()})
+            return session_secret(render_in(installed | own, values))
+
+        self.assertEqual(upgraded(session_secret(installed)[1] + "accept " + "n" * 32), ("mine", None))
+        with self.assertRaisesRegex(Refused, "all sessions would expire"):
+            upgraded("accept " + "n" * 32)
+        self.assertEqual(session_secret(render_in({}, values)), ("mine", None))
+        generated = f"Secret/{session_secret(installed)[0]}"
+        self.assertEqual(render_in(installed, values)[generated], installed[generated])
+        self.assertNotIn(generated, render_in({}, values))
+
+    def test_network_policy_does_not_open_a_port_that_another_policy_has_closed(self):
+        def other(selector, kind="Ingress"):
+            return named("NetworkPolicy", "strict", spec={"podSelector": selector, "policyTypes": [kind]})
+
+        def expression(operator, **more):
+            return {"matchExpressions": [{"key": "app", "operator": operator, **more}]}
+
+        for selector in ({}, {"matchLabels": {"app": "paddock"}}, expression("Exists"), expression("NotIn", values=["web"])):
+            with self.subTest(selector), self.assertRaisesRegex(Refused, "NetworkPolicy strict"):
+                render_in(other(selector), {})
+        for cluster, values in (
+            (other({"matchLabels": {"app": "web"}}), {}),
+            (other(expression("In", values=["web"])), {}),
+            (other({}, "Egress"), {}),
+            (other({}) | render(), {}),
+            (other({}), {"networkPolicy": {"clientsFrom": [{"podSelector": {}}]}}),
+        ):
+            with self.subTest(cluster=list(cluster), values=values):
+                self.assertIn("NetworkPolicy/paddock", render_in(cluster, values))
+        self.assertNotIn("NetworkPolicy/paddock", render_in(other({}), {"networkPolicy": {"enabled": False}}))
 
     def test_network_policy_opens_each_port_only_to_its_users(self):
         def sources(values):
@@ -263,11 +313,11 @@ class RenderingTest(unittest.TestCase):
             return {port["port"]: rule.get("from") for rule in rules for port in rule["ports"]}
 
         servers = [{"podSelector": {"matchLabels": {"app": "paddock"}}}]
-        self.assertEqual(sources({"networkPolicy": {"enabled": True}}), {2181: None, 2888: servers, 3888: servers, 7000: None})
+        self.assertEqual(sources({}), {2181: None, 2888: servers, 3888: servers, 8080: servers, 7000: None})
         policy = EVERYTHING["networkPolicy"]
         own = {"podSelector": {"matchExpressions": [{"key": "app", "operator": "In", "values": ["paddock", "paddock-backup"]}]}}
         clients = [own, *policy["clientsFrom"]]
-        self.assertEqual(sources(EVERYTHING), {2181: clients, 2281: clients, 2888: servers, 3888: servers, 7000: policy["metricsFrom"]})
+        self.assertEqual(sources(EVERYTHING), {2181: clients, 2281: clients, 2888: servers, 3888: servers, 8080: servers, 7000: policy["metricsFrom"]})
 
     def test_heap_follows_the_limit_unless_it_is_set(self):
         self.assertNotIn("ZK_SERVER_HEAP", environment({}))
@@ -406,7 +456,7 @@ class RenderingTest(unittest.TestCase):
 
     def test_pods_without_a_statefulset_keep_their_number_and_volumes(self):
         own = pods(render()["StatefulSet/paddock"])
-        evicted = {"Pod/paddock-0": own["Pod/paddock-0"], "PersistentVolumeClaim/data-paddock-2": {"metadata": {}}}
+        evicted = {"Pod/paddock-0": own["Pod/paddock-0"], **named("PersistentVolumeClaim", "data-paddock-2")}
         bitnami = pods(render(release="zk", chart=Path(__file__).resolve().parent / "bitnami-layout")["StatefulSet/zk-zookeeper"])
         storage = {"subPath": "data", "log": {"size": "8Gi"}}
         for cluster, values in ((own, {"storage": {"size": "20Gi"}}), (evicted, {}), (bitnami, {"storage": storage})):

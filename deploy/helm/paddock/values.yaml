@@ -69,9 +69,9 @@ serviceAccount:
   name: ""
   annotations: {}
 
-# Opens ports 2888 and 3888 only to the servers, and closes port 8080.
+# Opens ports 2888, 3888 and 8080 only to the servers, and closes any port that you add. The cluster's network must enforce policies.
 networkPolicy:
-  enabled: false
+  enabled: true
   # The peers that may reach the client ports and port 7000, as in a NetworkPolicy's "from". Empty allows every source.
   clientsFrom: []
   metricsFrom: []
@@ -95,6 +95,7 @@ sasl:
 
 sessionSecret:
   # A Secret with the key session.secret, as in docs/security/authentication.md. The servers read it when they start.
+  # If this is empty, "helm install" generates a secret for a new ensemble, and upgrades keep it.
   secretName: ""
 
 # The text of an access policy, as in docs/security/secure-ensemble.md. Adding or removing it restarts the servers; changing it does not.

@@ -132,3 +132,24 @@ The remaining checks take root and live, the StatefulSet in the cluster. They do
 {{- end }}
 {{- end }}
 {{- end }}
+
+{{/* Network policies add up. So a first policy that admits all clients would open a port that another policy has closed. */}}
+{{- define "paddock.checkOtherPolicies" -}}
+{{- $name := include "paddock.name" . }}
+{{- if not (or .Values.networkPolicy.clientsFrom (lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace $name)) }}
+{{- $labels := merge (dict "app" $name) (include "paddock.labels" . | fromYaml) .Values.podLabels }}
+{{- range (lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace "").items }}
+{{- $selects := has "Ingress" .spec.policyTypes }}
+{{- range $key, $value := dig "podSelector" "matchLabels" dict .spec }}
+{{- if ne (get $labels $key) $value }}{{ $selects = false }}{{ end }}
+{{- end }}
+{{- range dig "podSelector" "matchExpressions" list .spec }}
+{{- $matches := hasKey . "values" | ternary (has (get $labels .key) (.values | default list)) (hasKey $labels .key) }}
+{{- if ne $matches (has .operator (list "In" "Exists")) }}{{ $selects = false }}{{ end }}
+{{- end }}
+{{- if $selects }}
+{{- fail (printf "The NetworkPolicy %s restricts the servers, and the chart's policy would open their client port to every source. Set networkPolicy.clientsFrom, or networkPolicy.enabled=false." .metadata.name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -21,7 +21,7 @@ metricsPort: 7000
 {{- if .Values.accessPolicy }}
 accessPolicyFile: /access/access.policy
 {{- end }}
-{{- if (.Values.sessionSecret).secretName }}
+{{- if include "paddock.sessionSecretName" . }}
 sessionSecretFile: /session/session.secret
 {{- end }}
 {{- with .Values.tls }}

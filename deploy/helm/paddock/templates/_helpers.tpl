@@ -186,7 +186,7 @@ httpGet: {path: {{ .path }}, port: metrics}
 {{- if (.Values.sasl).secretName }}
 - {name: sasl, mountPath: /sasl, readOnly: true}
 {{- end }}
-{{- if (.Values.sessionSecret).secretName }}
+{{- if include "paddock.sessionSecretName" . }}
 - {name: session-secret, mountPath: /session, readOnly: true}
 {{- end }}
 {{- if .Values.accessPolicy }}
@@ -209,7 +209,7 @@ httpGet: {path: {{ .path }}, port: metrics}
     defaultMode: 288 # 0440
     items: [{key: jaas.conf, path: jaas.conf}]
 {{- end }}
-{{- with (.Values.sessionSecret).secretName }}
+{{- with include "paddock.sessionSecretName" . }}
 - name: session-secret
   secret:
     secretName: {{ quote . }}

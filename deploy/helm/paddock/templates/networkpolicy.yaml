@@ -1,4 +1,5 @@
 {{- if (.Values.networkPolicy).enabled }}
+{{- include "paddock.checkOtherPolicies" . }}
 {{- $name := include "paddock.name" . -}}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -11,7 +12,8 @@ spec:
     matchLabels: {app: {{ quote $name }}}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: 2888}, {port: 3888}]
+    {{- /* Commands in a server's pod, such as "paddock sessions", ask the AdminServers of the other servers. */}}
+    - ports: [{port: 2888}, {port: 3888}, {port: 8080}]
       from:
         - podSelector:
             matchLabels: {app: {{ quote $name }}}
