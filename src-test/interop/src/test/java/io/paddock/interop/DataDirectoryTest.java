@@ -15,6 +15,7 @@ import io.paddock.testsupport.TreeDump;
 import io.paddock.testsupport.TreeDump.Znode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,9 @@ class DataDirectoryTest {
                     resume(session, server, turn);
                 }
                 session = write(server, turn, session);
+                if (turn == 0) {
+                    session = removeAnyGeneratedSecret(server, session);
+                }
                 before = dump(server);
                 if (killed) {
                     server.kill();
@@ -115,6 +119,21 @@ class DataDirectoryTest {
                 RawClient client = superUser(ours)) {
             assertThat(client.ok(Op.GET_ACL, Requests.path("/horse")).in().vector(AclEntry::read))
                     .isEqualTo(acl);
+        }
+    }
+
+    /** Takes the manual's step before a rollback to ZooKeeper. Returns the session with its new password. */
+    private RawClient.Session removeAnyGeneratedSecret(ServerProcess server, RawClient.Session session)
+            throws IOException {
+        Path secret = directory.resolve("data/paddock.session-secret");
+        if (!Files.exists(secret)) {
+            return session;
+        }
+        server.stop();
+        Files.writeString(secret, "computed\naccept " + Files.readString(secret));
+        server.start();
+        try (RawClient client = RawClient.resume(server.port(), session, 0)) {
+            return client.session();
         }
     }
 

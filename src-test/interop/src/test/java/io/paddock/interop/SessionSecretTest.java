@@ -12,6 +12,7 @@ import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.RawClient.Session;
 import io.paddock.testsupport.Requests;
+import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
@@ -112,6 +113,33 @@ class SessionSecretTest {
         assertProtected(1, connect(1, 0, null));
     }
 
+    @Test
+    void aNewStandaloneServerProtectsItsSessionsAndKeepsThemWhenItGrowsByEditedFiles() throws Exception {
+        prepare(List.of(PADDOCK, PADDOCK), 0, setup -> {});
+        Session session;
+        try (ServerProcess standalone =
+                        ServerSetup.of(PADDOCK, ensemble.directoryOf(1)).start();
+                RawClient client = RawClient.session(standalone.port())) {
+            session = client.session();
+            client.ok(Op.CREATE, Requests.create("/lock", new byte[0], EPHEMERAL));
+            assertThat(connectTo(standalone.port(), session.id(), SessionPassword.of(session.id()))
+                            .id())
+                    .isZero();
+            standalone.kill();
+        }
+
+        ensemble.start(LIMIT);
+
+        assertThat(connect(2, session.id(), session.password()))
+                .as("server 2 sends the client on")
+                .isNull();
+        Session resumed = connect(1, session.id(), session.password());
+        try (RawClient client = RawClient.resume(ensemble.server(2).port(), resumed, 0)) {
+            assertThat(client.session().id()).isEqualTo(session.id());
+            client.ok(Op.DELETE, Requests.delete("/lock", -1));
+        }
+    }
+
     static Stream<Installation> otherServers() {
         return System.getProperty("paddock.release") == null
                 ? Stream.of(Installation.apache())
@@ -194,9 +222,13 @@ class SessionSecretTest {
 
     /** Returns null if the server closes the connection without a response. */
     private Session connect(long sid, long id, byte[] password) throws IOException {
+        return connectTo(ensemble.server(sid).port(), id, password);
+    }
+
+    private static Session connectTo(int port, long id, byte[] password) throws IOException {
         WireOutput request = new WireOutput();
         new ConnectRequest(0, 0, RawClient.TIMEOUT_MS, id, password, true, true).write(request);
-        try (RawClient client = RawClient.open(ensemble.server(sid).port())) {
+        try (RawClient client = RawClient.open(port)) {
             return client.connect(request.toByteArray());
         }
     }

@@ -203,6 +203,7 @@ public final class Main {
         OnDemandBuilder.install();
         ContainerMemory.checkInBackground();
         PaddockServer server = new PaddockServer(config, Main::onFatal);
+        server.generateSessionSecretIfNew();
         try {
             server.start();
         } catch (UnavailableScheme | AuthSetupFailure e) {

@@ -29,6 +29,7 @@ import io.paddock.server.runtime.monitoring.ServerHealth;
 import io.paddock.server.runtime.monitoring.SpaceLog;
 import io.paddock.server.runtime.settings.Access;
 import io.paddock.server.runtime.settings.CoreSettings;
+import io.paddock.server.runtime.settings.GeneratedSecret;
 import io.paddock.server.runtime.settings.ServerPolicy;
 import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.ReplicaThread;
@@ -77,6 +78,7 @@ public final class PaddockServer {
     private Monitoring monitoring;
 
     private Runnable onModeChanged = () -> {};
+    private boolean generatesSessionSecret;
 
     /** @param onFatal called after a fatal error, when the server has already stopped acknowledging writes */
     public PaddockServer(ServerConfig config, FatalHandler onFatal) {
@@ -141,6 +143,11 @@ public final class PaddockServer {
         tls = new ServerTls(config, metrics);
         database = new Database(config, machine.disk(), metrics);
         RecoveredState recovered = database.load();
+        if (generatesSessionSecret) {
+            GeneratedSecret.createIfNew(config, recovered.lastZxid());
+        }
+        access = access.withPasswords(GeneratedSecret.passwords(
+                config, access.passwords(), recovered.tree().protectedSessions()));
         MemoryBudget memory = JvmMemory.budget(CoreSettings.ioThreads(config));
         TreeReadWriteLock treeLock = new TreeReadWriteLock();
         Counters replicaCounters = metrics.newCounters();
@@ -208,6 +215,11 @@ public final class PaddockServer {
     /** Sets an action that the replica thread runs whenever {@link #mode} may have changed. Call before the start. */
     public void onModeChanged(Runnable action) {
         onModeChanged = action;
+    }
+
+    /** Lets a new standalone server generate a session secret. An embedded server does not. Call before the start. */
+    public void generateSessionSecretIfNew() {
+        generatesSessionSecret = true;
     }
 
     /** Returns the server's components, for tests. Null before the start. */

@@ -2,7 +2,6 @@ package io.paddock.server.session.password;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Parses the text of {@code sessionSecretFile}. A line contains either a secret, or the keyword {@code computed} for ZooKeeper's scheme
@@ -17,15 +16,14 @@ public final class SecretsParser {
 
     private static final String ADVICE = "; create one with: openssl rand -hex 32";
 
+    private static final String SESSIONS_ADVICE =
+            "If servers already run with this line, correcting it ends sessions; rotate the secret on their release first"
+                    + " (docs/security/authentication.md#rotate-the-secret)";
+
     private SecretsParser() {}
 
-    /** Throws {@link InvalidSecrets} if the text is invalid. */
+    /** Throws {@link InvalidSecrets} if the text is invalid. The message quotes nothing from the text. */
     public static SessionPasswords parse(String text) {
-        return parse(text, warning -> {});
-    }
-
-    /** Also reports a warning for each line that is valid, but probably a mistake. Warnings quote nothing from the file. */
-    public static SessionPasswords parse(String text, Consumer<String> warnings) {
         PasswordSource issued = null;
         List<PasswordSource> accepted = new ArrayList<>();
         List<String> lines = text.lines().map(String::strip).toList();
@@ -42,10 +40,6 @@ public final class SecretsParser {
             }
             PasswordSource source = source(tokens[tokens.length - 1], number);
             accepted.add(source);
-            String linePrefix = "line " + number + " ";
-            SuspectSecrets.mistakeIn(tokens[tokens.length - 1])
-                    .map(linePrefix::concat)
-                    .ifPresent(warnings);
             if (!onlyAccepted) {
                 if (issued != null) {
                     throw new InvalidSecrets("line " + number
@@ -66,7 +60,11 @@ public final class SecretsParser {
     private static PasswordSource source(String token, int line) {
         if (token.equals(SessionPasswords.COMPUTED)) {
             return PasswordSource.COMPUTED;
-        } else if (token.length() < SECRET_CHARS_MIN || !token.chars().allMatch(c -> c > ' ' && c <= '~')) {
+        }
+        SuspectSecrets.mistakeIn(token).ifPresent(mistake -> {
+            throw new InvalidSecrets("line " + line + " " + mistake + ". " + SESSIONS_ADVICE);
+        });
+        if (token.length() < SECRET_CHARS_MIN || !token.chars().allMatch(c -> c > ' ' && c <= '~')) {
             throw new InvalidSecrets("the secret in line " + line + " must consist of at least " + SECRET_CHARS_MIN
                     + " printable ASCII characters" + ADVICE);
         }

@@ -4,6 +4,7 @@ import io.paddock.common.protocol.ProtectedSession;
 import io.paddock.common.protocol.SessionPassword;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Issues and checks session passwords (decision 0047). A session is <em>protected</em> if it was created by a server that issues passwords
@@ -28,6 +29,13 @@ public final class SessionPasswords {
     SessionPasswords(PasswordSource issued, List<PasswordSource> accepted) {
         this.issued = issued;
         this.accepted = List.copyOf(accepted);
+    }
+
+    /** Returns passwords that are issued like these, and that also accept what {@code other} accepts. */
+    public SessionPasswords alsoAccepting(SessionPasswords other) {
+        return new SessionPasswords(
+                issued,
+                Stream.concat(accepted.stream(), other.accepted.stream()).toList());
     }
 
     public boolean protectsNewSessions() {

@@ -3,7 +3,7 @@ package io.paddock.server.session.password;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Recognizes a valid secret that the operator probably did not intend. A hexadecimal secret never matches, and a Base64 secret almost never. */
+/** Recognizes a text that the operator did not mean as a secret. A hexadecimal secret never matches, and a Base64 secret almost never. */
 final class SuspectSecrets {
 
     /** Matches shell, Windows and template variables, and placeholders copied from examples. */
@@ -21,11 +21,11 @@ final class SuspectSecrets {
     /** Returns the likely mistake, as the end of a sentence about the line. It quotes nothing from the secret. */
     static Optional<String> mistakeIn(String secret) {
         if (PLACEHOLDER.matcher(secret).find()) {
-            return Optional.of("looks like a variable that was not expanded. The server uses that text itself as a"
-                    + " secret, so it can be guessed");
+            return Optional.of("looks like a variable that was not expanded, which anyone could guess."
+                    + " Replace it with a secret from: openssl rand -hex 32");
         } else if (LABEL.matcher(secret).matches()) {
-            return Optional.of("looks like a mistyped accept line or a key with a value. The server uses that whole"
-                    + " text as a secret, because only accept and a space may come before a secret");
+            return Optional.of("looks like a mistyped accept line or a key with a value."
+                    + " Write only the secret, or accept, a space and the secret");
         }
         return Optional.empty();
     }

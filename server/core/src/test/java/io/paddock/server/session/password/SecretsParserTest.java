@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.protocol.SessionPassword;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -71,35 +70,27 @@ class SecretsParserTest {
         "'', $(SECRET_@), variable",
         "'', %SECRET_@%, variable",
         "'', {{secret_@}}, variable",
-        "'', <secret-@>, variable"
+        "'', <secret-@>, variable",
+        "'', ${SECRET}, variable",
+        "'', accept=NEW, accept line"
     })
-    void aLikelyMistakeGetsAWarningAndKeepsItsMeaning(String before, String word, String mistake) {
-        String secret = word.replace("@", SECRET);
-        List<String> warnings = new ArrayList<>();
-        SessionPasswords passwords = SecretsParser.parse("# ${comment}\n" + before + secret, warnings::add);
-        assertThat(warnings)
-                .singleElement()
-                .asString()
-                .contains("line 2 ", mistake)
-                .doesNotContain("0123", "SECRET");
-        assertThat(passwords.acceptedNames())
-                .containsExactly(PasswordSource.ofSecret(secret).name());
-        assertThat(passwords.protectsNewSessions()).isEqualTo(before.isEmpty());
+    void aPlaceholderOrATypingMistakeIsRefused(String before, String word, String mistake) {
+        assertThatThrownBy(() -> SecretsParser.parse("# ${comment}\n" + before + word.replace("@", SECRET)))
+                .isInstanceOf(InvalidSecrets.class)
+                .hasMessageContainingAll("line 2 ", mistake, "rotate the secret")
+                .hasMessageNotContainingAny("0123", "SECRET");
     }
 
     @Test
-    void generatedSecretsGetNoWarning() {
+    void randomSecretsAreNotTakenForMistakes() {
         Random random = new Random(1);
-        List<String> warnings = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             byte[] bytes = new byte[24 + i % 24];
             random.nextBytes(bytes);
-            SecretsParser.parse(
-                    HexFormat.of().formatHex(bytes) + "\naccept "
-                            + Base64.getEncoder().encodeToString(bytes) + "\naccept computed",
-                    warnings::add);
+            String text = HexFormat.of().formatHex(bytes) + "\naccept "
+                    + Base64.getEncoder().encodeToString(bytes) + "\naccept computed";
+            assertThat(SecretsParser.parse(text).acceptedNames()).hasSize(3);
         }
-        assertThat(warnings).isEmpty();
     }
 
     @Test

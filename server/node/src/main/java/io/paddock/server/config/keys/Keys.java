@@ -476,7 +476,7 @@ public final class Keys {
     public static final Key AUTH_PROVIDER_TIMEOUT = property(Form.INT, "authProviderTimeoutMs", "3000");
     /** File of <a href="docs/security/secure-ensemble.md#policy-format">grants</a> that confine clients to subtrees, on top of the ACLs. The server reloads it when it changes. Paddock only. */
     public static final Key ACCESS_POLICY = property(Form.TEXT, "accessPolicyFile", null);
-    /** File with the <a href="docs/security/authentication.md#session-secret">secret</a> from which session passwords are derived. Without it, a client can compute another session's password. Read at the start. Paddock only. */
+    /** File with the <a href="docs/security/authentication.md#session-secret">secret</a> from which session passwords are derived. A new standalone server generates its own. Without a secret, a client can compute another session's password. Read at the start. Paddock only. */
     public static final Key SESSION_SECRET = property(Form.TEXT, "sessionSecretFile", null);
     /** {@code yes} disables all ACL checks. */
     public static final Key SKIP_ACL = property(Form.TEXT, "skipACL", "no");

@@ -398,10 +398,10 @@ final class ServerState implements ServerView {
 
     @Override
     public SecretStatus secretStatus(boolean countSessions) {
-        if (server.config().access().sessionSecretFile() == null) {
+        SessionPasswords passwords = server.clients().passwords();
+        if (passwords.equals(SessionPasswords.WITHOUT_SECRET)) {
             return null;
         }
-        SessionPasswords passwords = server.clients().passwords();
         return new SecretStatus(
                 passwords.issuedName(), passwords.acceptedNames(), countSessions ? sessionCounts(passwords) : null);
     }

@@ -42,8 +42,7 @@ public record Access(
      */
     public static Access of(AccessConfig config, SaslConfig sasl) {
         AuthOptions options = config.options();
-        SessionPasswords passwords = SessionSecretFile.read(
-                config.sessionSecretFile(), warning -> LOG.warn("{} {}", warning, SessionSecretFile.REMEDY));
+        SessionPasswords passwords = SessionSecretFile.read(config.sessionSecretFile());
         if (config.sessionSecretFile() != null) {
             LOG.info(
                     "Loaded the session secret {}: new sessions are {}",
@@ -76,6 +75,10 @@ public record Access(
                 providers,
                 () -> failures.sum() + logins.failures() + providers.failures(),
                 missingSchemes);
+    }
+
+    public Access withPasswords(SessionPasswords others) {
+        return new Access(rules, authenticator, others, logins, providers, failures, missingSchemes);
     }
 
     /** Adapts the {@code auth} package to the interface that the {@code session} package uses. */

@@ -10,7 +10,6 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +26,7 @@ class SessionSecretFileTest {
     void theEncodingDoesNotChangeTheSecret(Charset charset, boolean byteOrderMark) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("file"), (byteOrderMark ? "\ufeff" : "") + SECRET + "\r\n# Å é\r\n", charset);
-        assertThat(SessionSecretFile.read(file, Assertions::fail).issuedName())
+        assertThat(SessionSecretFile.read(file).issuedName())
                 .isEqualTo(SecretsParser.parse(SECRET).issuedName());
     }
 
@@ -42,7 +41,7 @@ class SessionSecretFileTest {
                         "no secret",
                         Files.writeString(directory.resolve("long"), SECRET.repeat(3_000)),
                         "larger than")
-                .forEach((file, cause) -> assertThatThrownBy(() -> SessionSecretFile.read(file, Assertions::fail))
+                .forEach((file, cause) -> assertThatThrownBy(() -> SessionSecretFile.read(file))
                         .isInstanceOf(InvalidSecrets.class)
                         .hasMessageContainingAll(file.toString(), "sessionSecretFile", cause));
     }

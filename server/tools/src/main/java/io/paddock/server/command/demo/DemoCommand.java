@@ -9,6 +9,9 @@ import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.runtime.settings.GeneratedSecret;
+import io.paddock.server.storage.files.ChangeFailure;
+import io.paddock.server.storage.files.FileChecks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,8 +118,13 @@ public final class DemoCommand implements Subcommand, Aliased {
 
     private boolean start(List<DemoServer> servers) throws IOException, InterruptedException {
         boolean succeeded = true;
+        Path secret = directory.resolve("session.secret");
+        // An existing ensemble gets no secret, because its configured servers could not check the new passwords.
+        if (!Files.exists(secret) && all().stream().noneMatch(DemoServer::isConfigured)) {
+            createSecret(secret);
+        }
         for (DemoServer server : servers) {
-            server.writeConfiguration(Integer.parseInt(port));
+            server.writeConfiguration(Integer.parseInt(port), secret);
             print("Server " + server.id() + ", clients on port " + server.clientPort() + ": ");
             if (!server.run("start", terminal) && !server.hasProcess()) { // It may already be running.
                 terminal.note("The server's output is in the .out file in " + server.home() + ".");
@@ -127,7 +135,7 @@ public final class DemoCommand implements Subcommand, Aliased {
             return false;
         }
         for (DemoServer server : all()) {
-            server.writeConfiguration(Integer.parseInt(port));
+            server.writeConfiguration(Integer.parseInt(port), secret);
         }
         succeeded = awaitService(servers);
         for (DemoServer server : servers) {
@@ -140,6 +148,18 @@ public final class DemoCommand implements Subcommand, Aliased {
                 all().stream().map(server -> "127.0.0.1:" + server.clientPort()).collect(Collectors.joining(","));
         print("Clients connect to " + addresses + ". Their files are in " + directory + ".\n");
         return succeeded;
+    }
+
+    private void createSecret(Path secret) throws IOException {
+        FileChecks.requireReplaceable(secret);
+        try {
+            if (!Files.isDirectory(directory)) {
+                Files.createDirectories(directory);
+            }
+            GeneratedSecret.create(secret);
+        } catch (IOException e) {
+            throw new ChangeFailure("write " + secret, e, "Correct the cause, or choose another --directory.");
+        }
     }
 
     private boolean awaitService(List<DemoServer> servers) throws InterruptedException {

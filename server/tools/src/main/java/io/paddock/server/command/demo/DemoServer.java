@@ -28,9 +28,9 @@ record DemoServer(int id, Path home) {
 
     static final List<Integer> IDS = List.of(1, 2, 3);
 
-    /** Writes zoo.cfg and myid, unless zoo.cfg exists. An existing file may use other ports. */
-    void writeConfiguration(int firstPort) throws IOException {
-        if (Files.isRegularFile(config())) {
+    /** Writes zoo.cfg and myid, unless zoo.cfg exists. An existing file may use other ports. All servers share {@code secret}, if it exists. */
+    void writeConfiguration(int firstPort, Path secret) throws IOException {
+        if (isConfigured()) {
             return;
         }
         Path data = home.resolve("data");
@@ -40,6 +40,9 @@ record DemoServer(int id, Path home) {
                 .append("clientPort=" + port + "\nclientPortAddress=127.0.0.1\n")
                 .append("admin.serverPort=" + (port + 30) + "\n")
                 .append("metricsPort=" + (port + 50) + "\nmetricsPortAddress=127.0.0.1\n");
+        if (Files.exists(secret)) {
+            text.append("sessionSecretFile=" + TextFile.propertyValue(secret.toString()) + "\n");
+        }
         for (int other : IDS) { // Include client ports, so that paddock status finds all servers.
             int base = firstPort + other - 1;
             text.append(
@@ -49,6 +52,10 @@ record DemoServer(int id, Path home) {
                 .put(data.resolve("myid"), (id + "\n").getBytes(StandardCharsets.UTF_8))
                 .put(config(), text.toString().getBytes(StandardCharsets.UTF_8));
         files.apply();
+    }
+
+    boolean isConfigured() {
+        return Files.isRegularFile(config());
     }
 
     String clientPort() {

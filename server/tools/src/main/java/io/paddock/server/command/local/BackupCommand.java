@@ -24,8 +24,12 @@ import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.LocalConfig;
 import io.paddock.server.remote.Status;
 import io.paddock.server.runtime.scripts.ConfigQuery;
+import io.paddock.server.runtime.settings.GeneratedSecret;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import picocli.CommandLine;
@@ -109,7 +113,24 @@ public final class BackupCommand implements Subcommand, Aliased {
             ServingPeers.requireNone(server.config());
         }
         BackupActions actions = new BackupActions(terminal.rawOut(), terminal.rawErr());
-        return actions.run(call, directories, end) ? Exit.OK : Exit.FAILED;
+        boolean isNewStandalone = call instanceof Restore
+                && !server.config().values().isMember()
+                && !Files.exists(GeneratedSecret.file(server.dataDir()))
+                && !hasSnapshot(directories);
+        if (!actions.run(call, directories, end)) {
+            return Exit.FAILED;
+        } else if (isNewStandalone) {
+            // A backup has no session secret, and the server generates none for existing data.
+            GeneratedSecret.createIfPossible(server.dataDir(), terminal::note);
+        }
+        return Exit.OK;
+    }
+
+    private static boolean hasSnapshot(DataDirs directories) throws IOException {
+        Path snapshots = directories.snapshots();
+        return Files.isDirectory(snapshots)
+                && Files.isReadable(snapshots)
+                && !SnapshotFile.list(new FileDisk(), snapshots).isEmpty();
     }
 
     /**

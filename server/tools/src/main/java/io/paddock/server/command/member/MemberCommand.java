@@ -4,12 +4,14 @@ import io.paddock.server.command.terminal.Aliased;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.config.keys.Keys;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.remote.AdminClient;
 import io.paddock.server.remote.LocalConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -130,9 +132,18 @@ public final class MemberCommand implements Aliased {
             long id = place.id != null ? place.id : Objects.requireNonNullElse(file.id(), 1L);
             Peer self = file.withClients(new Peer(id, place.addresses(List.of()), true, null), null);
             file.check(id);
-            file.write(self, List.of(), 0, Map.of());
+            Path secret = file.generatedSecret(server.variable("PADDOCK_SERVER_FLAGS"));
+            file.write(
+                    self,
+                    List.of(),
+                    0,
+                    secret == null ? Map.of() : Map.of(Keys.SESSION_SECRET.name(), secret.toString()));
             server.print("Server " + id + " starts a new ensemble. Other servers connect to it as "
                     + self.addresses().get(0).host() + " (use --host <name> to change that)");
+            if (secret != null) {
+                server.print("Copy the session secret " + secret
+                        + " to each server that joins, and set sessionSecretFile there");
+            }
             if (hasProcess || !server.responds()) {
                 Exit restart = server.run("restart");
                 if (restart != Exit.OK) {

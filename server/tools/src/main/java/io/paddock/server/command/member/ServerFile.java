@@ -12,6 +12,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.ensemble.Peer.ClientAddress;
 import io.paddock.server.runtime.scripts.ConfigQuery;
+import io.paddock.server.runtime.settings.GeneratedSecret;
 import io.paddock.server.storage.files.FileChanges;
 import io.paddock.server.storage.files.FileChecks;
 import java.io.IOException;
@@ -74,6 +75,12 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
                 .results()
                 .map(flag -> flag.group(1))
                 .reduce(null, (earlier, later) -> later);
+    }
+
+    /** Returns the session secret that this standalone server has generated and uses, or null. */
+    Path generatedSecret(String jvmFlags) {
+        Path secret = GeneratedSecret.file(data()).toAbsolutePath();
+        return setting(Keys.SESSION_SECRET.name(), jvmFlags) == null && Files.exists(secret) ? secret : null;
     }
 
     boolean isMember() {
@@ -221,9 +228,9 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
      * Writes the member list, this server's ID, and the other settings that a member needs.
      *
      * @param version the version of this configuration; the server adopts any configuration with a higher version that it receives
-     * @param superUser settings that other users of this machine must not read
+     * @param settings further keys. With a super user's password hash among them, other users of this machine cannot read the file.
      */
-    void write(Peer self, Collection<Peer> others, long version, Map<String, String> superUser) throws IOException {
+    void write(Peer self, Collection<Peer> others, long version, Map<String, String> settings) throws IOException {
         List<Peer> members = new ArrayList<>(others);
         members.add(MemberLines.published(self, others));
         members.sort(Comparator.comparingLong(Peer::sid));
@@ -246,7 +253,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
                 all.add(key + "=" + value);
             }
         });
-        superUser.forEach((key, value) -> all.add(key + "=" + TextFile.propertyValue(value)));
+        settings.forEach((key, value) -> all.add(key + "=" + TextFile.propertyValue(value)));
         Path dynamic = relatedFile(".dynamic" + (version > 0 ? "." + Long.toHexString(version) : ""));
         if (hasOneVoter) {
             all.add("standaloneEnabled=false");
@@ -258,7 +265,7 @@ record ServerFile(Path file, Path defaultData, String text, Properties values) {
                 .copyIfMounted(file, relatedFile(".previous"))
                 .put(dynamic, bytes(members.stream().map(MemberLines::line).toList()), file)
                 .put(file, bytes(all));
-        if (superUser.containsKey(MemberCredentials.SUPER_DIGEST)) {
+        if (settings.containsKey(MemberCredentials.SUPER_DIGEST)) {
             changes.check();
             makePrivate();
         }

@@ -14,6 +14,7 @@ import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.policy.InvalidPolicy;
 import io.paddock.server.policy.Policy;
+import io.paddock.server.runtime.settings.GeneratedSecret;
 import io.paddock.server.runtime.settings.PolicyFile;
 import io.paddock.server.runtime.settings.SessionSecretFile;
 import io.paddock.server.session.password.InvalidSecrets;
@@ -115,10 +116,22 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
     private void sessionSecret() {
         Path file = config.access().sessionSecretFile();
         try {
-            SessionSecretFile.read(
-                    file, warning -> report.warning(Check.SESSION_SECRET, file, warning, SessionSecretFile.REMEDY));
+            SessionSecretFile.read(file);
         } catch (InvalidSecrets e) {
             report.blocker(Check.SESSION_SECRET, file, e.getMessage() + ".", "Give every server the same valid file.");
+        }
+        Path dataDir = config.storage().dataDir();
+        Path generated = GeneratedSecret.file(dataDir);
+        try {
+            if (!generated.equals(file)) {
+                GeneratedSecret.check(dataDir);
+            }
+        } catch (InvalidSecrets e) {
+            report.blocker(
+                    Check.SESSION_SECRET,
+                    generated,
+                    e.getMessage() + ".",
+                    "Run the doctor as the server's user, or restore the file.");
         }
     }
 

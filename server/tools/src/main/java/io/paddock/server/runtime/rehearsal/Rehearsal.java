@@ -65,6 +65,7 @@ public final class Rehearsal {
         }
         PaddockServer server = new PaddockServer(
                 accepted.config(), (thread, cause) -> Runtime.getRuntime().halt(1));
+        server.generateSessionSecretIfNew();
         server.start();
         sendRequests(server.clientAddress().getPort());
         server.stop();

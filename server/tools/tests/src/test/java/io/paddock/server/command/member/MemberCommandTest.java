@@ -16,6 +16,7 @@ import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.remote.Probe;
 import io.paddock.server.runtime.PaddockServer;
+import io.paddock.server.runtime.settings.GeneratedSecret;
 import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.TestAuthority;
@@ -97,11 +98,15 @@ class MemberCommandTest {
     @Test
     void aStandaloneServerGrowsToTwoServersAndKeepsItsSessions() throws Exception {
         Host alone = new Host(OPEN);
+        alone.generatesSecret = true;
         alone.start();
         try (Client client = Client.open(alone.toString())) {
             client.blocking().create(NewNode.ephemeral("/mine"));
-            alone.begin();
-            new Host("").join(Exit.OK, alone.toString());
+            Path secret = GeneratedSecret.file(alone.data);
+            assertThat(alone.begin()).contains("Copy the session secret " + secret);
+            assertThat(alone.file).content().contains("\nsessionSecretFile=" + secret + "\n");
+            assertThat(new Host("").join(Exit.FAILED, alone.toString())).contains("Copy the secret file");
+            new Host("sessionSecretFile=" + Files.copy(secret, folder.resolve("copy"))).join(Exit.OK, alone.toString());
             assertThat(eventually(
                             Duration.ofSeconds(60), () -> client.blocking().exists("/mine")))
                     .isPresent();
@@ -192,6 +197,7 @@ class MemberCommandTest {
         final Map<String, String> environment =
                 new HashMap<>(Map.of("PADDOCK_CONFIG_FILE", file.toString(), "PADDOCK_ALIAS", "zkMember.sh"));
         PaddockServer server;
+        boolean generatesSecret;
 
         Host(String settings) throws IOException {
             Files.createDirectories(file.getParent());
@@ -207,6 +213,9 @@ class MemberCommandTest {
             flags.setProperty("paddock.leaderSilenceMs", "10000"); // A busy machine pauses for longer than the default.
             ConfigResult result = ServerConfigReader.read(file, flags);
             server = new PaddockServer(((ConfigResult.Accepted) result).config(), (thread, cause) -> {});
+            if (generatesSecret) {
+                server.generateSessionSecretIfNew();
+            }
             assertThatCode(server::start).doesNotThrowAnyException();
         }
 
@@ -217,8 +226,8 @@ class MemberCommandTest {
             }
         }
 
-        void begin() throws Exception {
-            run(Exit.OK, new MemberCommand.Begin(), "--host", "127.0.0.1", "--ports", ports);
+        String begin() throws Exception {
+            return run(Exit.OK, new MemberCommand.Begin(), "--host", "127.0.0.1", "--ports", ports);
         }
 
         String join(Exit expected, String arguments) throws Exception {

@@ -91,7 +91,7 @@ class SessionSecretCommandsTest {
 
     @Test
     void nothingThatIsWrittenHoldsASecretOrAPassword(@TempDir Path secrets) throws Exception {
-        Path file = Files.writeString(secrets.resolve("file"), NEW + "\naccept " + OLD + "\naccept ${" + OLD + "}");
+        Path file = Files.writeString(secrets.resolve("file"), NEW + "\naccept " + OLD);
         int adminPort = FreePorts.one();
         ServerSetup setup = ServerSetup.of(Installation.paddock(), folder)
                 .config("sessionSecretFile", file.toString())
@@ -121,18 +121,16 @@ class SessionSecretCommandsTest {
             }
             server.stop();
             written.append(server.log());
-            String warning = "(sessionSecretFile), line 3 looks like a variable";
-            assertThat(server.log()).contains(warning);
             String findings = paddock("doctor --json " + folder.resolve("zoo.cfg"));
-            assertThat(findings).doesNotStartWith("2 ").contains(warning);
+            assertThat(findings).doesNotStartWith("2 ");
             written.append(findings);
 
-            Files.writeString(file, NEW + "\nacept " + OLD);
+            Files.writeString(file, NEW + "\naccept ${" + OLD + "}");
             assertThat(server.startAndAwaitExit()).isEqualTo(2);
-            assertThat(server.log()).contains("(sessionSecretFile): line 2");
+            assertThat(server.log()).contains("(sessionSecretFile): line 2 looks like a variable");
         }
         String doctor = paddock("doctor --json " + folder.resolve("zoo.cfg"));
-        assertThat(doctor).startsWith("2 ").contains("(sessionSecretFile): line 2");
+        assertThat(doctor).startsWith("2 ").contains("(sessionSecretFile): line 2 looks like a variable");
         written.append(doctor);
         for (Path each : FileTree.files(folder)) {
             written.append(withoutPadding(Files.readAllBytes(each)));

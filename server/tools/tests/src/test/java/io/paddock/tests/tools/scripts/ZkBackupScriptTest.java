@@ -79,6 +79,26 @@ class ZkBackupScriptTest extends WithOneServer {
     }
 
     @Test
+    void onlyARestoreIntoAnEmptyDirectoryGeneratesASessionSecret() throws Exception {
+        Path backups = paddock.base().resolve("backups");
+        Path secret = server.data().resolve("paddock.session-secret");
+        paddock.zkServer("start", server.file().toString());
+        try (Client client = client()) {
+            client.blocking().create(NewNode.persistent("/app"));
+        }
+        assertThat(backup("take", backups).exitCode()).isZero();
+        paddock.zkServer("stop", server.file().toString());
+        Files.delete(secret);
+
+        assertThat(backup("restore", backups).exitCode()).isZero();
+        assertThat(secret).doesNotExist();
+
+        Files.move(server.data(), paddock.base().resolve("lost"));
+        assertThat(backup("restore", backups).exitCode()).isZero();
+        assertThat(PrivateDataTest.mode(secret)).isEqualTo("rw-------");
+    }
+
+    @Test
     void aMemberThatDoesNotRespondIsNotBackedUp() throws IOException {
         Files.writeString(server.file(), Files.readString(server.file()) + "server.1=127.0.0.1:1:2\n");
         Outcome refused = backup("take", paddock.base().resolve("backups"));

@@ -57,6 +57,7 @@ class ZkEnsembleScriptTest {
         assertThat(home.resolve("sourced")).exists();
         assertThat(PrivateDataTest.mode(paddock.base().resolve("paddock-ensemble/server1/data")))
                 .isEqualTo("rwx------");
+        assertThat(PrivateDataTest.mode(home.resolveSibling("session.secret"))).isEqualTo("rw-------");
         assertThat(alone.out()).contains("A quorum needs 2 of the 3 servers: start another one.");
 
         Outcome all = ensemble("--port", port, "start");
@@ -79,9 +80,14 @@ class ZkEnsembleScriptTest {
                         .contains("Mode: follower, Epoch: 1, Leading server: ", ", Behind: 0 transactions\n"));
 
         Outcome sessions = InProcess.merged(Map.of("PADDOCK_CONFIG", home + "/zoo.cfg"), "sessions");
-        assertThat(sessions.exitCode()).as("all servers admit their user: %s", sessions.out()).isZero();
+        assertThat(sessions.exitCode())
+                .as("all servers admit their user: %s", sessions.out())
+                .isZero();
 
         assertThat(inProcess("status").exitCode()).isZero();
+        assertThat(paddock.run(Map.of(), paddock.script("paddock"), "status", "--server", "127.0.0.1:" + port)
+                        .out())
+                .containsPattern("Session secret: every server issues [0-9a-f]{8},");
         assertThat(ensemble("stop", "2").out()).isEqualTo("Server 2: Stopping zookeeper ... STOPPED\n");
         eventually(
                 LIMIT,
