@@ -16,22 +16,37 @@ class LostLogEndScenarioTest {
 
     /** Servers 2 and 3 have acknowledged a write that server 1 lacks. All are down, and server 2 has lost the write. */
     private static Stage withLostWrite() {
+        Stage stage = withWriteThatServer1Lacks();
+        stage.peer(2).storage().loseEndOfLog();
+        return stage;
+    }
+
+    private static Stage withWriteThatServer1Lacks() {
         Stage stage = new Stage(3);
         stage.boot(1, 2, 3);
         Probe probe = stage.session(stage.leaderOf(1, 2, 3));
-        stage.pass(50);
+        stage.pass(1_100); // The next batch finds the background fsync of paddock.reached complete.
         stage.peer(1).kill("test");
         stage.done(probe.create("/precious"));
         stage.pass(1_100);
         stage.peer(2).kill("test");
         stage.peer(3).kill("test");
-        stage.peer(2).storage().loseEndOfLog();
         return stage;
     }
 
     @Test
     void aVoterThatLostTheEndOfItsLogWaitsForTheIntactOne() {
-        Stage stage = withLostWrite();
+        requireWaitForTheIntactVoter(withLostWrite());
+    }
+
+    @Test
+    void aVoterThatLostItsLogAndItsMarkWaitsForTheIntactOne() {
+        Stage stage = withWriteThatServer1Lacks();
+        assertThat(stage.peer(2).storage().loseNewestLog()).isTrue();
+        requireWaitForTheIntactVoter(stage);
+    }
+
+    private static void requireWaitForTheIntactVoter(Stage stage) {
         stage.boot(2);
         stage.powerOff(2, Loss.NOTHING_SURVIVES);
         stage.boot(1, 2);

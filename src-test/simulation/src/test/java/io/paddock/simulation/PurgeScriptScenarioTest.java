@@ -171,6 +171,17 @@ class PurgeScriptScenarioTest {
     }
 
     @Test
+    void aCrashLoopThatFinishesNoSnapshotBeginsNoFourthLog() {
+        start(1, 0, SETTLE_MS);
+        disks.get(server).slowDownSnapshotThread(SETTLE_MS);
+        for (int i = 0; i < 6; i++) {
+            restart(server);
+            write(OVERWRITE, KB);
+        }
+        assertThat(snapshots).isZero();
+    }
+
+    @Test
     void theSizeLimitOfLogsHoldsAndCausesSnapshots() {
         start(1, 0, SETTLE_MS);
         disks.get(server).limitLogFiles(10 * KB);

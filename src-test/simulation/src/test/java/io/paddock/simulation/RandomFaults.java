@@ -161,7 +161,9 @@ final class RandomFaults {
             victim.kill("a byte of its log is corrupted");
             if (!victim.isUp()) {
                 if (victim.ensemble().isVoter(victim.sid()) && luck.chance(0.5)) {
-                    victim.storage().loseEndOfLog();
+                    if (luck.chance(0.5) || !victim.storage().loseNewestLog()) {
+                        victim.storage().loseEndOfLog();
+                    }
                 } else {
                     victim.storage().rot();
                 }

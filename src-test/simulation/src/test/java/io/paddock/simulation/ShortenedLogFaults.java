@@ -51,7 +51,9 @@ final class ShortenedLogFaults {
         victim.crash(SimDisk.Loss.ALL_SURVIVES);
         peers.forEach(peer -> peer.kill("all servers stop"));
         int kind = luck.below(4);
-        if (kind < 2) {
+        if (kind == 0 && luck.chance(0.5)) {
+            victim.storage().loseNewestLog();
+        } else if (kind < 2) {
             victim.storage().loseEndOfLog(luck.between(1, 400));
         } else if (kind == 2) {
             copyWhileRunning(victim);

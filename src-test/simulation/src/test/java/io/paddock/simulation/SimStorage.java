@@ -12,6 +12,7 @@ import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.storage.log.LogTask;
+import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.log.TxnLogOptions;
@@ -19,13 +20,16 @@ import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.HistoryChanges;
 import io.paddock.server.storage.recovery.MemberRecovery;
+import io.paddock.server.storage.recovery.NeededFiles;
 import io.paddock.server.storage.recovery.Quarantine;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.recovery.VotersFile;
+import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotReader;
+import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.storage.transfer.CatchUpLog;
 import io.paddock.server.storage.transfer.HistoryKeeper;
@@ -47,6 +51,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.zip.CRC32;
 
 /** What the log thread of a peer does: production files on a simulated disk, one batch after the other. */
@@ -87,6 +92,7 @@ final class SimStorage {
     private SmallDisk small;
 
     private SimDiskPolicy policy;
+    private NeededFiles neededFiles;
     private long appendedBytes;
     private boolean filesChanged;
     /** An observer without a log that gains a vote exits if its tree does not fit, which Q11 allows. */
@@ -225,12 +231,21 @@ final class SimStorage {
         mayQuarantine |= disk.hasCorruptFile(DIRECTORY);
         boolean wasQuarantined = new Quarantine(disk, DIRECTORY, DIRECTORY).reason() != null;
         MemberRecovery recovery = new MemberRecovery(disk, DIRECTORY, DIRECTORY, options, othersRestore, votes);
+        if (peer.isStandalone() || (votes && peer.ensemble().voters().size() == 1)) {
+            recovery.hasOnlyCopy("");
+        }
         RecoveredState state = recovery.run();
         if (!wasQuarantined && recovery.foundCorruptData()) {
             requireCauseOfQuarantine();
         }
         if (policy != null) {
             policy.onRecovered(state);
+            neededFiles = policy.neededFiles();
+        } else {
+            // Only the run takes snapshots here, so the server often has to append to its third log.
+            SnapshotSchedule idle = new SnapshotSchedule(SnapshotSchedule.Options.every(2), new Random(0), () -> false);
+            neededFiles = new NeededFiles(disk, DIRECTORIES, idle);
+            neededFiles.onRecovered(state);
         }
         log = openLog(Math.max(0, state.lastZxid()));
         keeper = new HistoryKeeper(
@@ -246,9 +261,7 @@ final class SimStorage {
                 new Object(),
                 policy == null ? () -> {} : policy.space()::releaseForSmallFiles);
         keeper.useIndex(index);
-        if (policy != null) {
-            keeper.reportTo(policy.neededFiles());
-        }
+        keeper.reportTo(neededFiles);
         return state;
     }
 
@@ -345,6 +358,31 @@ final class SimStorage {
                     hasUnseenLoss = true;
                 }
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Deletes the newest log together with its mark, as if the log's disk had been replaced. Does nothing, and returns false, unless a
+     * durable {@link ReachedZxid} is in that log and beyond every snapshot.
+     */
+    boolean loseNewestLog() {
+        try {
+            ReachedZxid reached = ReachedZxid.read(disk.durableCopy(), DIRECTORY);
+            List<LogFile> logs = LogFile.list(disk, DIRECTORY);
+            if (reached == null
+                    || !reached.equals(ReachedZxid.read(disk, DIRECTORY))
+                    || logs.isEmpty()
+                    || logs.get(logs.size() - 1).zxid() != reached.logZxid()
+                    || SnapshotFile.list(disk, DIRECTORY).stream().anyMatch(each -> each.zxid() >= reached.zxid())) {
+                return false;
+            }
+            disk.lose(reached.log(DIRECTORY));
+            disk.lose(DIRECTORY.resolve(FsyncMark.NAME));
+            mayQuarantine = true;
+            hasUnseenLoss = true;
+            return true;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -686,7 +724,8 @@ final class SimStorage {
                 force();
                 log.roll();
                 long before = disk.serialFsyncs();
-                new SnapshotWriter(disk, DIRECTORY, SnapshotOptions.DEFAULTS).write(capture);
+                neededFiles.onSnapshotWritten(
+                        new SnapshotWriter(disk, DIRECTORY, SnapshotOptions.DEFAULTS).write(capture));
                 if (purges && luck.chance(0.5)) {
                     newRetention().purge(Retention.KEEP_MIN);
                 }
@@ -729,16 +768,32 @@ final class SimStorage {
 
         @Override
         public void opened(LogFile file) {
-            if (policy != null) {
-                policy.neededFiles().onLogOpened(file);
-            }
+            neededFiles.onLogOpened(file);
+        }
+
+        @Override
+        public boolean allowsNewFile() {
+            return neededFiles.allowsNewLog();
+        }
+
+        @Override
+        public void reopening(long zxid) {
+            space.reopening(zxid);
+        }
+
+        @Override
+        public void deletedEmpty(LogFile file) {
+            neededFiles.onEmptyLogDeleted(file);
+        }
+
+        @Override
+        public void durable(long zxid) {
+            neededFiles.onDurable(zxid);
         }
 
         @Override
         public void closed(long lastZxid) {
-            if (policy != null) {
-                policy.neededFiles().onLogClosed(lastZxid);
-            }
+            neededFiles.onLogClosed(lastZxid);
         }
 
         @Override
@@ -909,6 +964,8 @@ final class SimStorage {
             if (!tasks.isEmpty() && !policy.holdsLog()) {
                 wake();
             }
+        } else {
+            neededFiles.step(log, peer.localMs());
         }
         inBatch = false;
         if (unpaidMs() > 0) {

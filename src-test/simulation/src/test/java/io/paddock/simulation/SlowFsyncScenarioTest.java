@@ -55,6 +55,8 @@ class SlowFsyncScenarioTest {
     @Test
     void theFirstBatchOfALogFileSurvivesAPowerFailure() {
         Probe probe = sessionOnSlowDisks();
+        // The periodic check of the files would complete the fsync of paddock.reached, which covers the directory too.
+        stage.done(probe.create("/checked"));
         stage.simulation().peers().values().forEach(peer -> peer.storage().log().roll());
         stage.done(probe.create("/a"));
         stage.simulation().peers().values().forEach(peer -> peer.crash(SimDisk.Loss.NOTHING_SURVIVES));

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param adminRequests null if the client port does not accept AdminServer commands ({@link AdminRequest})
  * @param requests the number of requests completed since startup; -1 if it is not reported
  * @param micros the sum of the latencies of these requests, in microseconds
- * @param missingFile the name of a deleted data file that the server needs for its next start; null if there is none
+ * @param missingFile the name of a deleted file that the server needs for its next start; null if there is none
  */
 public record PeerFacts(
         String release,
@@ -50,7 +50,7 @@ public record PeerFacts(
     private static final Pattern ADMIN =
             Pattern.compile("(?m)^AdminServer: (https?) port (\\d{1,5})(, loopback only)?$");
     private static final Pattern REQUESTS = Pattern.compile("(?m)^Requests: (\\d{1,18}) in (\\d{1,18}) us$");
-    private static final Pattern MISSING_FILE = Pattern.compile("(?m)^Missing file: ([\\w.]{1,64})$");
+    private static final Pattern MISSING_FILE = Pattern.compile("(?m)^Missing file: ([\\w.-]{1,255})$");
     private static final int PORT_MAX = 65_535;
 
     /** Parses a response to {@code peer}, and ignores unknown lines. */
@@ -78,6 +78,13 @@ public record PeerFacts(
                 missing.find() ? missing.group(1) : null);
     }
 
+    /** Returns what an operator must do about the {@link #missingFile}. */
+    public String missingFileRemedy() {
+        return missingFile.matches("(log|snapshot)\\.[0-9a-f]+(\\.\\w+)?")
+                ? "Keep it running until a snapshot has replaced that file. See docs/concepts/durability.md#purge-scripts."
+                : "Put that file back before a restart. The server's log has its path.";
+    }
+
     /** Formats the lines. The line that reports a drained server must be last, because the scripts of earlier releases expect it there. */
     String text() {
         StringBuilder text = new StringBuilder("Release: " + release + "\n");
@@ -93,7 +100,7 @@ public record PeerFacts(
             text.append("Requests: " + requests + " in " + micros + " us\n");
         }
         if (missingFile != null) {
-            text.append("Missing file: " + missingFile + "\n");
+            text.append("Missing file: " + missingFile.replaceAll("[^\\w.-]", "_") + "\n");
         }
         return text.append(drained ? FourLetterWords.DRAINED + "\n" : "").toString();
     }

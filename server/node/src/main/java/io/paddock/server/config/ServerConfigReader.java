@@ -12,6 +12,7 @@ import io.paddock.server.config.parse.Problem.Severity;
 import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
+import io.paddock.server.config.parse.StartFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -146,12 +147,16 @@ public final class ServerConfigReader {
         ListenConfig listen = ListenConfig.read(settings, own);
         TlsConfig tls = TlsConfig.read(settings, members, own);
         AccessConfig access = AccessConfig.read(settings, tls);
+        StorageConfig storage = StorageConfig.read(settings);
         ServerConfig config = new ServerConfig(
                 text,
+                StartFiles.of(
+                        settings,
+                        members.ensemble() == null ? null : storage.dataDir().resolve(Members.ID_FILE)),
                 members.serverId(),
                 listen,
                 tls,
-                StorageConfig.read(settings),
+                storage,
                 SessionConfig.read(settings),
                 LimitConfig.read(settings),
                 ConnectionThrottleConfig.read(settings),

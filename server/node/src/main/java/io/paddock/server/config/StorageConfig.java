@@ -31,6 +31,7 @@ import java.util.Locale;
  * @param commitLogBytes what more of them may take together; -1: as the heap allows
  * @param snapshotSizeFactor a learner is sent transactions from the log if they take no more than this part of a snapshot; at most 1, and 0 for any
  * @param trustMissingAcls start from a snapshot that has lost the lists of some znodes
+ * @param acceptedLoss the ID of a lost log without which the server may start, or an empty string
  */
 public record StorageConfig(
         Path dataDir,
@@ -55,6 +56,7 @@ public record StorageConfig(
         long commitLogBytes,
         double snapshotSizeFactor,
         boolean trustMissingAcls,
+        String acceptedLoss,
         boolean directIo) {
 
     private static final double SNAPSHOT_SIZE_FACTOR = 0.33;
@@ -93,6 +95,7 @@ public record StorageConfig(
                 commitLogBytes(settings),
                 snapshotSizeFactor(settings),
                 settings.flag(Keys.TRUST_MISSING_ACLS),
+                settings.text(Keys.ACCEPT_DATA_LOSS),
                 settings.flag(Keys.UNCACHED_LOG));
     }
 

@@ -218,7 +218,10 @@ public final class Main {
             LOG.error("{}", e.getMessage());
             printError("Unable to access datadir, exiting abnormally");
             return ExitCode.UNABLE_TO_ACCESS_DATADIR;
-        } catch (DamagedData | StorageFailure e) {
+        } catch (DamagedData e) {
+            LOG.error("{}", e.getMessage());
+            return e.operatorSteps() == null ? ExitCode.UNEXPECTED_ERROR : ExitCode.UNABLE_TO_ACCESS_DATADIR;
+        } catch (StorageFailure e) {
             LOG.error("{}", e.getMessage());
             return ExitCode.UNEXPECTED_ERROR;
         } catch (IOException e) {

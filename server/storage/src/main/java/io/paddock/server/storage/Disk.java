@@ -39,6 +39,9 @@ public interface Disk {
         return false;
     }
 
+    /** Replaces a file that has another hard link with a copy, so that a write to it changes no backup and no clone. */
+    default void separateFromOtherLinks(Path file) throws IOException {}
+
     /** Opens an existing file for reading. */
     DiskFile read(Path file) throws IOException;
 

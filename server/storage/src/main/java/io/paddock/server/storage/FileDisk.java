@@ -109,6 +109,15 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public void separateFromOtherLinks(Path file) throws IOException {
+        // Without this view, hasOtherLinks is always true.
+        if (file.getFileSystem().supportedFileAttributeViews().contains("unix") && hasOtherLinks(file)) {
+            WritableCopy.replace(file, "it has another hard link");
+            forceDirectory(file.toAbsolutePath().getParent());
+        }
+    }
+
+    @Override
     public DiskFile read(Path file) throws IOException {
         return new OpenFile(FileChannel.open(file, StandardOpenOption.READ));
     }
@@ -118,7 +127,7 @@ public final class FileDisk implements Disk {
         try {
             return openToEdit(file);
         } catch (AccessDeniedException ofAnotherUser) {
-            WritableCopy.replace(file);
+            WritableCopy.replace(file, "this user cannot write the original");
             forceDirectory(file.toAbsolutePath().getParent());
             return openToEdit(file);
         }

@@ -28,7 +28,7 @@ final class WritableCopy {
     private WritableCopy() {}
 
     /** Replaces the file atomically, so that it has its full content after a crash at any point. */
-    static synchronized void replace(Path file) throws IOException {
+    static synchronized void replace(Path file, String reason) throws IOException {
         Path temporary = file.resolveSibling(TEMPORARY_NAME);
         try {
             // The copy keeps the mode, so it is no more readable than the original.
@@ -43,6 +43,6 @@ final class WritableCopy {
         } finally {
             BusyFiles.deleteIfExists(temporary);
         }
-        LOG.info("Replaced {} with a writable copy, because this user cannot write the original", file);
+        LOG.info("Replaced {} with a writable copy, because {}", file, reason);
     }
 }

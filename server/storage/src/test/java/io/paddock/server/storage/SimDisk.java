@@ -202,6 +202,13 @@ public final class SimDisk implements Disk {
         Arrays.fill(inode.platterBytes, position, inode.platterBytes.length, (byte) 0);
     }
 
+    /** The file is gone, on the platter as well. */
+    public void lose(Path file) {
+        seen.remove(file);
+        platter.remove(file);
+        unforcedNames.removeIf(change -> change.involves(file));
+    }
+
     /** The power fails, with luck of all kinds. */
     public Loss crash() {
         Loss loss = Loss.values()[random.nextInt(Loss.values().length)];

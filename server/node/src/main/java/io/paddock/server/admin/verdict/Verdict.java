@@ -197,9 +197,8 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
         }
         String missingFile = member.peer().facts().missingFile();
         if (missingFile != null) {
-            problems.add(name + " cannot restart with its data, because " + missingFile
-                    + " was deleted. Keep it running until a snapshot has replaced that file."
-                    + " See docs/concepts/durability.md#purge-scripts.");
+            problems.add(name + " cannot restart with its data, because " + missingFile + " was deleted. "
+                    + member.peer().facts().missingFileRemedy());
         }
         if (row.isStuck()) {
             problems.add(name + " has not caught up with the leader within " + Lag.CATCH_UP.toMillis()

@@ -36,6 +36,8 @@ import java.util.OptionalLong;
  */
 public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) {
 
+    public static final String ID_FILE = "myid";
+
     public static Members read(Settings settings) {
         checkEnsembleKeys(settings);
         Collection<Setting> entries = memberEntries(settings);
@@ -240,7 +242,7 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
 
     private static Path idFile(Settings settings) {
         Path dataDir = settings.directory(Keys.DATA_DIR);
-        return dataDir == null ? null : dataDir.resolve("myid");
+        return dataDir == null ? null : dataDir.resolve(ID_FILE);
     }
 
     /** Empty if there is no number, which is then reported. */

@@ -46,6 +46,11 @@ public final class Settings {
         this.problems = problems;
     }
 
+    /** Returns the same settings, whose use does not count for {@link #wasAsked}. */
+    Settings copy() {
+        return new Settings(file, path, entries.values(), systemProperties, problems);
+    }
+
     public String file() {
         return file;
     }

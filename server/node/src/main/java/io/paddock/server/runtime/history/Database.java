@@ -71,6 +71,7 @@ public final class Database {
     private final Retention retention;
     private final LogIndex index = new LogIndex();
     private final CatchUpLog catchUpLog;
+    private final StartFileWatch startFiles;
 
     /** The lock that the log thread and the snapshot thread hold while they remove or replace history files. */
     private final Object fileLock = new Object();
@@ -93,6 +94,7 @@ public final class Database {
         this.directories =
                 DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
         this.metrics = metrics;
+        this.startFiles = new StartFileWatch(config.files());
         this.retention = new Retention(disk, directories.snapshots(), directories.logs());
         long initLimitMs = config.ensemble() == null
                 ? 0
@@ -350,6 +352,7 @@ public final class Database {
     public void start() {
         watcher.start();
         logThread.start();
+        startFiles.start();
         PurgeConfig purge = config.purge();
         if (purges()) {
             LOG.info(
@@ -424,7 +427,8 @@ public final class Database {
      * call this.
      */
     public String missingFile() {
-        return neededFiles.firstMissing();
+        String dataFile = neededFiles.firstMissing();
+        return dataFile == null ? startFiles.firstMissing() : dataFile;
     }
 
     /**
@@ -447,7 +451,7 @@ public final class Database {
             return log;
         });
         waitWhile(() -> (checked.getCount() > 0 || isReplacingFile()) && !hasFailed.getAsBoolean());
-        String missing = missingFile();
+        String missing = neededFiles.firstMissing();
         if (missing != null) {
             LOG.error(
                     "This server stops without a snapshot that replaces the deleted file {}. Put that file back before"
@@ -461,7 +465,7 @@ public final class Database {
      * without a leader.
      */
     private boolean isReplacingFile() {
-        return missingFile() != null && (schedule.canProgress() || snapshotThread.isBusy());
+        return neededFiles.firstMissing() != null && (schedule.canProgress() || snapshotThread.isBusy());
     }
 
     private static void waitWhile(BooleanSupplier condition) throws InterruptedException {
@@ -490,7 +494,7 @@ public final class Database {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        String outcome = missingFile() == null
+        String outcome = neededFiles.firstMissing() == null
                 ? "A snapshot in " + directories.snapshots() + " has all writes that this server has acknowledged."
                         + " Check the volume and any cleanup job, then restart the server."
                 : "No snapshot replaces the deleted files. Put the directory back before the next start, or see"
@@ -522,6 +526,10 @@ public final class Database {
         boolean stopped = logThread == null || logThread.stop();
         stopped &= watcher == null || watcher.stop();
         stopped &= snapshotThread == null || snapshotThread.stop();
+        startFiles.stop();
+        if (neededFiles != null && stopped) {
+            neededFiles.close();
+        }
         if (lock != null && stopped) {
             lock.close();
         } else if (lock != null) {

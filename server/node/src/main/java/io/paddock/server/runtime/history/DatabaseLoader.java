@@ -86,6 +86,9 @@ public final class DatabaseLoader {
             boolean votes = ensemble != null && ensemble.isVoter(config.serverId());
             MemberRecovery recovery = new MemberRecovery(
                     source, directories.snapshots(), directories.logs(), options, othersHaveQuorum, votes);
+            if (ensemble == null || (votes && ensemble.voters().size() == 1)) {
+                recovery.hasOnlyCopy(config.storage().acceptedLoss());
+            }
             RecoveredState recovered = recovery.run();
             quarantinedFor = recovery.quarantinedFor();
             int corrupt = recovery.foundCorruptData() ? 1 : 0;

@@ -61,6 +61,21 @@ final class StorageListener extends LogSpace {
     }
 
     @Override
+    public boolean allowsNewFile() {
+        return neededFiles.allowsNewLog();
+    }
+
+    @Override
+    public void deletedEmpty(LogFile file) {
+        neededFiles.onEmptyLogDeleted(file);
+    }
+
+    @Override
+    public void durable(long zxid) {
+        neededFiles.onDurable(zxid);
+    }
+
+    @Override
     public void opened(LogFile file) {
         neededFiles.onLogOpened(file);
     }

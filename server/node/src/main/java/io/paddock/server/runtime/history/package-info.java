@@ -4,6 +4,7 @@
  *
  * <p>{@link Database} assembles everything, and {@link DatabaseLoader} reads the files at start. {@link LogThread} owns the log, and
  * {@link SnapshotThread} writes snapshots and purges. {@link DiskWatcher} runs the checks of free disk space.
+ * {@link StartFileWatch} reports vanished configuration files.
  *
  * <p><b>Uses:</b> {@code threads}, {@code settings}.
  */

@@ -9,15 +9,19 @@ public final class DamagedData extends StorageProblem {
 
     private final String finding;
     private final boolean restorable;
+    private final String advice;
+    private final boolean needsOperator;
 
     public DamagedData(String message) {
-        this(message, "", false);
+        this(message, "", false, false);
     }
 
-    private DamagedData(String finding, String advice, boolean restorable) {
+    private DamagedData(String finding, String advice, boolean restorable, boolean needsOperator) {
         super(advice.isEmpty() ? finding : finding + ".\n" + advice, null);
         this.finding = finding;
         this.restorable = restorable;
+        this.advice = advice;
+        this.needsOperator = needsOperator;
     }
 
     /**
@@ -27,7 +31,21 @@ public final class DamagedData extends StorageProblem {
      * @param advice for a server that stays away
      */
     public static DamagedData lost(String finding, String advice) {
-        return new DamagedData(finding, advice, true);
+        return new DamagedData(finding, advice, true, false);
+    }
+
+    /**
+     * Only an operator can decide how to continue, so a supervisor should not restart the server.
+     *
+     * @param finding without a full stop
+     */
+    public static DamagedData needsOperator(String finding, String advice) {
+        return new DamagedData(finding, advice, false, true);
+    }
+
+    /** Returns what the operator must do before another start can succeed, or null for any other kind of damage. */
+    public String operatorSteps() {
+        return needsOperator ? advice : null;
     }
 
     /** Returns what an operator can do about lost transactions in the directory. */

@@ -37,6 +37,11 @@ public interface ForwardingDisk extends Disk {
     }
 
     @Override
+    default void separateFromOtherLinks(Path file) throws IOException {
+        disk().separateFromOtherLinks(file);
+    }
+
+    @Override
     default boolean isSameFileSystem(Path one, Path other) {
         return disk().isSameFileSystem(one, other);
     }

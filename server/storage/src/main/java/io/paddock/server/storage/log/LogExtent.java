@@ -15,6 +15,22 @@ public final class LogExtent {
         return endOffset(disk, log, zxid) >= 0;
     }
 
+    /** Whether the file is intact and has no record. */
+    static boolean isEmpty(Disk disk, LogFile log) throws IOException {
+        return endsBy(disk, log, -1);
+    }
+
+    /** Returns where the records end, or -1 unless the file is intact and its last transaction has that zxid. */
+    static long endAfter(Disk disk, LogFile log, long zxid) throws IOException {
+        try (LogFileReader reader = new LogFileReader(disk, log, Long.MAX_VALUE)) {
+            boolean isLast = false;
+            while (reader.next()) {
+                isLast = reader.zxid() == zxid;
+            }
+            return isLast && reader.end().complete() ? reader.end().offset() : -1;
+        }
+    }
+
     /** Removes the preallocated zeros after the last record. Does nothing if the file is not intact. */
     public static void trim(Disk disk, LogFile log) throws IOException {
         long end = endOffset(disk, log, Long.MAX_VALUE);

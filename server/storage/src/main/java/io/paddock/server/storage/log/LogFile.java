@@ -41,6 +41,21 @@ public record LogFile(Path path, long zxid) {
         return logs;
     }
 
+    /** Returns the last file of {@link #list}, or null. Opens no older file. */
+    static LogFile newest(Disk disk, Path directory) throws IOException {
+        List<LogFile> newestFirst = disk.list(directory).stream()
+                .filter(LogFile::isNamed)
+                .map(name -> named(directory, name))
+                .sorted(Comparator.comparingLong(LogFile::zxid).reversed())
+                .toList();
+        for (LogFile log : newestFirst) {
+            if (!isRenamedCopy(disk, log)) {
+                return log;
+            }
+        }
+        return null;
+    }
+
     /** The file of a name that {@link #isNamed} knows. */
     static LogFile named(Path directory, String name) {
         return new LogFile(directory.resolve(name), FileName.of(name).zxid());

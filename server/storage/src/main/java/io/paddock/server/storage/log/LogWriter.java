@@ -67,6 +67,17 @@ final class LogWriter {
         }
     }
 
+    /** Opens a file whose records end at that position, and durably removes the rest. The previous file must be closed. */
+    void reopen(Path oldPath, long end) throws IOException {
+        path = oldPath;
+        file = disk.edit(path);
+        file.truncate(end);
+        file.force();
+        writtenBytes = end;
+        fileBytes = end;
+        buffer.startAt(end);
+    }
+
     boolean isOpen() {
         return file != null;
     }

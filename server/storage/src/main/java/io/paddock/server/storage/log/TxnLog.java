@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>A file's header and its directory entry are fsynced with its first batch, before that batch is reported as durable.
  *   <li>Records are only appended, in zxid order. Only zeros follow the last record.
- *   <li>A file is fsynced before the next one is created. A file with records is never appended to after that, or after a restart.
+ *   <li>A file is fsynced before the next one is created, and is never appended to after that. After a restart or a truncation, the newest
+ *       file is appended to only if the listener allows no new file. Its end and its mark are then fsynced first.
  *   <li>After a failed write or fsync, every further append or fsync fails. A second fsync could report success for lost data.
  *   <li>The {@link FsyncMark} (the "mark") records the durable length of the current file. It is written before that file is created, and
  *       never includes bytes that are not fsynced.
@@ -100,8 +101,8 @@ public final class TxnLog implements Closeable {
                     + Zxid.toHex(lastZxid) + ": zxids in the log must increase");
         }
         try {
-            if (!writer.isOpen() || (rollPending && zxid > lastZxid)) {
-                force(); // A record with a repeated zxid may have been appended since the roll.
+            if (writer.isOpen() ? rollPending && zxid > lastZxid && listener.allowsNewFile() : !tryReopen()) {
+                force(); // Records may have been appended since the roll.
                 startFile(zxid, FsyncMark.FirstRecord.of(payload, length));
             }
             if (unsyncedRecords == 0 && zxid > lastZxid) {
@@ -134,6 +135,9 @@ public final class TxnLog implements Closeable {
         }
         forcedZxid = lastZxid;
         durableBytes = writer.writtenBytes();
+        if (options.forceSync()) {
+            listener.durable(forcedZxid);
+        }
         listener.forced(unsyncedRecords, tookNanos);
         unsyncedRecords = 0;
         long tookMs = tookNanos / 1_000_000;
@@ -177,7 +181,7 @@ public final class TxnLog implements Closeable {
         }
     }
 
-    /** Rolls the log before a snapshot: fsyncs the current file, and makes the next record start a new file. */
+    /** Rolls the log before a snapshot: fsyncs the current file, and makes the next record start a new file if the listener allows one. */
     public void roll() {
         force();
         rollPending = true;
@@ -228,6 +232,53 @@ public final class TxnLog implements Closeable {
         } finally {
             closeFile();
         }
+    }
+
+    /** Opens the newest file for appending if the listener allows no new file. Returns false if a new file must begin. */
+    private boolean tryReopen() throws IOException {
+        LogFile newest = deleteEmptyEnd();
+        if (newest == null || listener.allowsNewFile()) {
+            return false;
+        }
+        // A purge deletes a closed file once a snapshot covers it. Such a snapshot also allows a new file.
+        listener.reopening(newest.zxid());
+        long end = listener.allowsNewFile() ? -1 : LogExtent.endAfter(disk, newest, lastZxid);
+        if (end < 0) {
+            return false;
+        }
+        path = newest.path();
+        disk.separateFromOtherLinks(path);
+        bytesOffset += writer.fileBytes() - end;
+        writer.reopen(path, end);
+        listener.moved();
+        durableBytes = end;
+        if (options.forceSync()) {
+            listener.extending(FsyncMark.BYTES);
+            mark = new FsyncMarkWriter(disk, path, end, FsyncMark.FirstRecord.of(disk, path), () -> {});
+            listener.moved();
+        } else {
+            FsyncMark.remove(disk, directory);
+        }
+        LOG.info("Appending to log file {} until a snapshot allows a new log file", path.getFileName());
+        listener.opened(newest);
+        return true;
+    }
+
+    /**
+     * Deletes the empty files that crashes have left after the last record, because a purge script would keep them in place of needed
+     * files. Returns the newest remaining file, or null.
+     */
+    private LogFile deleteEmptyEnd() throws IOException {
+        LogFile newest = LogFile.newest(disk, directory);
+        while (newest != null && newest.zxid() > lastZxid && LogExtent.isEmpty(disk, newest)) {
+            listener.deletedEmpty(newest);
+            disk.delete(newest.path());
+            // A reader would skip the later records of a reopened file if the empty file returned.
+            disk.forceDirectory(directory);
+            listener.moved();
+            newest = LogFile.newest(disk, directory);
+        }
+        return newest;
     }
 
     private void startFile(long zxid, FsyncMark.FirstRecord first) throws IOException {
@@ -295,7 +346,8 @@ public final class TxnLog implements Closeable {
 
     private StorageFailure fail(String what, IOException cause) {
         failure = new StorageFailure(
-                "The transaction log " + path + " cannot be used any more: " + what + " failed: "
+                "The transaction log " + (path == null ? directory : path) + " cannot be used any more: " + what
+                        + " failed: "
                         + cause.getMessage()
                         + ".\n  Transactions up to " + Zxid.toHex(forcedZxid)
                         + " are on disk. This server did not acknowledge later transactions.\n"

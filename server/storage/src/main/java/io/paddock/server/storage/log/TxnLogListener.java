@@ -7,10 +7,21 @@ public interface TxnLogListener {
 
     TxnLogListener NONE = new TxnLogListener() {};
 
+    /** Whether another log file may begin now. Otherwise the newest file grows. */
+    default boolean allowsNewFile() {
+        return true;
+    }
+
+    /** The closed file with that zxid in its name may be opened again. {@link #allowsNewFile} is asked once more after this call. */
+    default void reopening(long zxid) {}
+
+    /** A file without records has been deleted. */
+    default void deletedEmpty(LogFile file) {}
+
     /** A new log file, whose first transaction is this, is about to be made. */
     default void creating(long zxid) {}
 
-    /** The new file exists, and the next records go into it. */
+    /** The file exists, and the next records go into it. */
     default void opened(LogFile file) {}
 
     /** The current file is closed, for whatever reason. Its last record has that zxid. */
@@ -35,6 +46,9 @@ public interface TxnLogListener {
 
     /** An fsync other than that of a batch has finished. */
     default void moved() {}
+
+    /** An fsync has made the log durable up to that zxid. Not called if {@code forceSync} is off. */
+    default void durable(long zxid) {}
 
     /** A batch is durable. */
     default void forced(long records, long tookNanos) {}

@@ -2,6 +2,7 @@ package io.paddock.server.storage.recovery;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,6 +71,24 @@ public final class Damage {
                 DamagedData.advice(damaged.path().getParent()) + "\n"
                         + "  To accept the data loss: move " + damaged.path()
                         + " to another directory and start again.");
+    }
+
+    /** The log that held the {@link ReachedZxid} is gone, and no other server has its transactions. */
+    static DamagedData lostLog(ReachedZxid reached, Path logDirectory, long lastZxid) {
+        return DamagedData.needsOperator(
+                lostLogFinding(reached, logDirectory, lastZxid),
+                "  This server stopped rather than serve data without acknowledged writes.\n"
+                        + "  Check dataLogDir and its mount, and put the log back, or restore a backup.\n"
+                        + "  To accept the loss instead, add paddock.acceptDataLoss=" + reached.lossId()
+                        + " to zoo.cfg (in a container: to ZOO_CFG_EXTRA) and start again. That value accepts no"
+                        + " other loss.");
+    }
+
+    /** Without a full stop. */
+    public static String lostLogFinding(ReachedZxid reached, Path logDirectory, long lastZxid) {
+        return "The transaction log " + reached.log(logDirectory) + " is missing or empty: the data ends at "
+                + Zxid.toHex(lastZxid) + ", but " + ReachedZxid.NAME + " records that this server has logged "
+                + Zxid.toHex(reached.zxid());
     }
 
     /** Data that was found wrong before, and nobody can bring it back. */

@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The two epochs of a peer, as text files beside the snapshots (storage, section 3.2). A crash leaves the old or the new
@@ -23,6 +25,8 @@ public final class EpochFiles {
      * @param current the newest epoch whose initial history it has
      */
     public record Epochs(long accepted, long current) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(EpochFiles.class);
 
     static final String ACCEPTED = "acceptedEpoch";
     static final String CURRENT = "currentEpoch";
@@ -83,6 +87,26 @@ public final class EpochFiles {
         if (newCurrent != current) {
             change(CURRENT, current, newCurrent);
             current = newCurrent;
+        }
+    }
+
+    /**
+     * Writes the files again that another program has deleted, because the next start would forget this server's promises. Does nothing if
+     * the whole directory is gone, or on a server without data, where {@code paddock init} may delete the files.
+     */
+    public void restoreVanished() throws IOException {
+        if (current > 0 && disk.exists(directory)) {
+            restoreIfVanished(ACCEPTED, accepted);
+            restoreIfVanished(CURRENT, current);
+        }
+    }
+
+    private void restoreIfVanished(String name, long epoch) throws IOException {
+        if (!disk.exists(directory.resolve(name))) {
+            replace(name, epoch);
+            LOG.warn(
+                    "Another program has deleted {}, which the next start needs. This server has written it again",
+                    directory.resolve(name));
         }
     }
 

@@ -9,6 +9,7 @@ import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.log.LogIndex;
+import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.snapshot.RenamedCopy;
 import io.paddock.server.storage.snapshot.SnapshotFile;
@@ -94,6 +95,7 @@ public final class HistoryFiles {
         if (place == null && base.zxid() != zxid) {
             return false;
         }
+        ReachedZxid.removeIfBeyond(disk, snapDirectory, zxid); // It would report the truncation as a loss.
         for (SnapshotFile snapshot : beyond) {
             disk.delete(snapshot.path());
         }
@@ -122,6 +124,7 @@ public final class HistoryFiles {
             }
         }
         boolean keep = keepReplaced || shouldKeepLogs(received.zxid());
+        ReachedZxid.removeIfBeyond(disk, snapDirectory, received.zxid());
         clear(snapDirectory, newer, keepReplaced);
         List<Path> logs = new ArrayList<>();
         for (LogFile log : LogFile.list(disk, logDirectory)) {

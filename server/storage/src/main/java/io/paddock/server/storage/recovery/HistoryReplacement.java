@@ -5,6 +5,7 @@ import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.io.FileName;
+import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
@@ -153,6 +154,7 @@ public final class HistoryReplacement {
                 || name.startsWith(EpochFiles.CURRENT)
                 || name.startsWith(EpochFiles.ACCEPTED)
                 || name.startsWith(VotersFile.PREFIX)
+                || name.equals(ReachedZxid.NAME)
                 || name.equals(JoinFile.NAME)
                 || name.equals(Quarantine.MARKER);
     }

@@ -6,6 +6,7 @@ import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.io.FileName;
 import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.ReachedZxid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,9 @@ public final class MemberRecovery {
     private boolean foundCorruptData;
     private String quarantinedFor;
 
+    /** Null unless this server has the only copy of its log. */
+    private String acceptedLoss;
+
     /**
      * @param othersRestore whether the other members are a quorum without this one
      * @param votes whether this member is a voter, which an observer has not to be asked for
@@ -54,22 +58,38 @@ public final class MemberRecovery {
         this.votes = votes;
     }
 
+    /**
+     * Declares that no other voter has this server's transactions, so that {@link #run} throws if the newest log is missing.
+     *
+     * @param lossId the {@link ReachedZxid#lossId} that the operator has accepted, or an empty string
+     */
+    public void hasOnlyCopy(String lossId) {
+        acceptedLoss = lossId;
+    }
+
     /** As {@link Recovery#run}, but what nobody should believe is answered with the end -1. */
     public RecoveredState run() throws IOException {
         RecoveredState state = recover();
-        if (!votes) {
-            return state.asComplete();
-        } else if (state.shortened()) {
-            LOG.warn(
-                    "The transaction log ends at {}, but {} records that more was fsynced. Either these files were"
-                            + " copied from a running server, or the disk has lost acknowledged writes.\n"
-                            + "  This server does not vote until it has synced from a leader, or until all voters are"
-                            + " running and have no quorum without it. It may lead a quorum that has older data.\n"
-                            + "  To accept the loss and vote at once, remove that file and restart this server.",
-                    Zxid.toHex(state.lastZxid()),
-                    logDirectory.resolve(FsyncMark.NAME));
+        if (state.shortened() && (votes || acceptedLoss != null)) {
+            warnOfShortLog(state.lastZxid());
         }
-        return state;
+        return votes ? state : state.asComplete();
+    }
+
+    private void warnOfShortLog(long lastZxid) throws IOException {
+        boolean isUnreached = ReachedZxid.beyond(disk, snapDirectory, lastZxid) != null;
+        Path mark = logDirectory.resolve(FsyncMark.NAME);
+        String withholding = "\n  This server does not vote until it has synced from a leader, or until all voters are"
+                + " running and have no quorum without it. It may lead a quorum that has older data.\n"
+                + "  To accept the loss and vote at once, remove that file"
+                + (isUnreached && disk.exists(mark) ? " and " + mark + "," : "")
+                + " and restart this server.";
+        LOG.warn(
+                "The transaction log ends at {}, but {} records that more was fsynced. Either these files were"
+                        + " copied from a running server, or the disk has lost acknowledged writes.{}",
+                Zxid.toHex(lastZxid),
+                isUnreached ? snapDirectory.resolve(ReachedZxid.NAME) : mark,
+                acceptedLoss == null ? withholding : "");
     }
 
     private RecoveredState recover() throws IOException {
@@ -206,6 +226,10 @@ public final class MemberRecovery {
     }
 
     private Recovery recovery() {
-        return new Recovery(disk, snapDirectory, logDirectory, options);
+        Recovery recovery = new Recovery(disk, snapDirectory, logDirectory, options);
+        if (acceptedLoss != null) {
+            recovery.refuseLostLog(acceptedLoss);
+        }
+        return recovery;
     }
 }

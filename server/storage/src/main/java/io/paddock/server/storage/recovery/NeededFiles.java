@@ -4,6 +4,8 @@ import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.log.LogExtent;
 import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.ReachedZxid;
+import io.paddock.server.storage.log.ReachedZxidWriter;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
@@ -20,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks the files that the server needs for its next start: the newest snapshot, and the logs with later transactions (storage, section
  * 8). It requests a snapshot from the {@link SnapshotSchedule} when an external purge script might soon delete one of those files, or when
- * such a file has vanished (another program has deleted it).
+ * such a file has vanished (another program has deleted it). Until that snapshot is complete, it allows no log that would push a needed log
+ * out of the newest {@link SnapshotSchedule#LOGS_KEPT}. It also keeps the {@link ReachedZxid}, by which the next start notices a missing log.
  *
  * <p>The server reports its own file changes through the {@code on...} methods. Listing the directory would not be enough, because the jump
  * in zxids after a deleted log looks the same as the jump at a new epoch.
@@ -58,14 +61,26 @@ public final class NeededFiles {
     /** The last zxid that had been logged when the open log vanished. */
     private long vanishedAtZxid;
 
+    private final ReachedZxidWriter reached;
+
+    /** The last transaction that is known to be fsynced; -1 while the {@link ReachedZxid} must stay as the proof of a loss. */
+    private long durableZxid = -1;
+
+    private volatile boolean allowsNewLog = true;
     private long nextCheckMs = Long.MIN_VALUE;
     private volatile String firstMissing;
     private Runnable onLogDirectoryVanished = () -> {};
+
+    /** Null on a standalone server. This field and the next are accessed only by the log thread. */
+    private EpochFiles epochs;
+
+    private boolean epochsFailed;
 
     public NeededFiles(Disk disk, DataDirs directories, SnapshotSchedule schedule) {
         this.disk = disk;
         this.directories = directories;
         this.schedule = schedule;
+        this.reached = new ReachedZxidWriter(disk, directories.snapshots());
     }
 
     /**
@@ -74,6 +89,11 @@ public final class NeededFiles {
      */
     public void whenLogDirectoryVanishes(Runnable action) {
         onLogDirectoryVanished = action;
+    }
+
+    /** Makes {@link #check} also restore vanished epoch files. Call before the log thread starts. */
+    public void watch(EpochFiles epochFiles) {
+        epochs = epochFiles;
     }
 
     /** Returns how many logs a start from that snapshot needs. */
@@ -108,6 +128,9 @@ public final class NeededFiles {
                 .findFirst()
                 .orElse(candidates.isEmpty() ? null : candidates.get(0));
         logs.addAll(listLogsAfter(disk, directories.logs(), snapshotZxid(), state.lastZxid()));
+        reached.reload(state.lastZxid());
+        durableZxid =
+                ReachedZxid.beyond(disk, directories.snapshots(), state.lastZxid()) == null ? state.lastZxid() : -1;
         update();
     }
 
@@ -118,6 +141,8 @@ public final class NeededFiles {
         } else {
             logs.removeIf(log -> log.file.zxid() > zxid);
             logs.replaceAll(log -> new Log(log.file, Math.min(log.lastZxid, zxid)));
+            reached.reload(zxid);
+            durableZxid = Math.min(durableZxid, zxid);
             update();
         }
     }
@@ -137,6 +162,8 @@ public final class NeededFiles {
         }
         logs.clear();
         logs.addAll(listLogsAfter(disk, directories.logs(), snapshotZxid(), lastZxid));
+        reached.reload(lastZxid);
+        durableZxid = Math.min(durableZxid, lastZxid);
         update();
     }
 
@@ -162,9 +189,41 @@ public final class NeededFiles {
         missing.remove(newest.path());
     }
 
+    /** False if a purge script could delete a needed log as soon as another log begins. */
+    public boolean allowsNewLog() {
+        return allowsNewLog;
+    }
+
+    /** Call when a new log, or the newest log again, is open for writing. */
     public synchronized void onLogOpened(LogFile file) {
+        logs.removeIf(log -> log.file.equals(file));
         logs.add(new Log(file, OPEN));
         update();
+    }
+
+    public synchronized void onEmptyLogDeleted(LogFile file) {
+        logs.removeIf(log -> log.file.equals(file));
+        update();
+    }
+
+    /** Call after each fsync of the log, before its transactions are acknowledged. */
+    public synchronized void onDurable(long zxid) {
+        durableZxid = zxid;
+        recordReached();
+    }
+
+    private void recordReached() {
+        for (int i = logs.size() - 1; i >= 0; i--) {
+            if (logs.get(i).file.zxid() <= durableZxid) {
+                reached.update(logs.get(i).file, durableZxid, snapshotZxid());
+                return;
+            }
+        }
+    }
+
+    /** Waits until the {@link ReachedZxid} is durable. Call after the log thread and the snapshot thread have stopped. */
+    public synchronized void close() {
+        reached.await();
     }
 
     public synchronized void onLogClosed(long lastZxid) {
@@ -183,6 +242,7 @@ public final class NeededFiles {
     /** Looks for vanished files now. Call on the log thread, between two batches. */
     public void check(TxnLog log) {
         boolean openLogVanished = recordVanished(log.lastZxid());
+        restoreEpochs();
         boolean directoryVanished = firstMissing != null && !exists(directories.logs());
         if (openLogVanished) {
             log.endFile(); // Records that are appended to a deleted file would be lost at the next start.
@@ -192,8 +252,28 @@ public final class NeededFiles {
         }
     }
 
+    private void restoreEpochs() {
+        try {
+            if (epochs != null) {
+                epochs.restoreVanished();
+            }
+            epochsFailed = false;
+        } catch (IOException e) {
+            if (!epochsFailed) {
+                LOG.error(
+                        "Cannot replace a deleted epoch file in {}: {}. This server retries every second. Check whether"
+                                + " the disk is full or failing",
+                        directories.snapshots(),
+                        e.toString());
+            }
+            epochsFailed = true;
+        }
+    }
+
     /** Returns whether the open log is missing. */
     private synchronized boolean recordVanished(long loggedZxid) {
+        reached.check();
+        recordReached();
         List<Path> vanished = vanished();
         vanished.removeAll(missing);
         if (!vanished.isEmpty()) {
@@ -265,6 +345,10 @@ public final class NeededFiles {
         firstMissing = missing.isEmpty()
                 ? null
                 : missing.iterator().next().getFileName().toString();
+        // A vanished newest log cannot grow.
+        allowsNewLog = logs.size() < SnapshotSchedule.LOGS_KEPT
+                || missing.contains(logs.get(logs.size() - 1).file.path());
+        recordReached();
         schedule.onNeededFiles(logs.size(), wantedZxid(), !missing.isEmpty());
     }
 

@@ -5,6 +5,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -186,9 +187,11 @@ public final class Quarantine {
         for (String name : names) {
             disk.rename(directory.resolve(name), folder.resolve(name));
         }
-        Path mark = directory.resolve(FsyncMark.NAME);
-        if (disk.exists(mark)) {
-            disk.rename(mark, folder.resolve(FsyncMark.NAME)); // The tools need it to judge the logs as the server did.
+        // The tools need both marks to judge the logs as the server did.
+        for (String mark : List.of(FsyncMark.NAME, ReachedZxid.NAME)) {
+            if (disk.exists(directory.resolve(mark))) {
+                disk.rename(directory.resolve(mark), folder.resolve(mark));
+            }
         }
         disk.forceDirectory(folder);
         disk.forceDirectory(directory);

@@ -7,6 +7,7 @@ import io.paddock.server.storage.io.FileName;
 import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogRepair;
+import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.snapshot.DamagedSnapshot;
 import io.paddock.server.storage.snapshot.RenamedCopy;
@@ -57,6 +58,9 @@ public final class Recovery {
     private long newerNodes;
     private boolean shortened;
 
+    /** Null unless {@link #refuseLostLog} was called. */
+    private String acceptedLoss;
+
     public Recovery(Disk disk, Path snapDirectory, Path logDirectory, RecoveryOptions options) {
         this.disk = disk;
         this.snapDirectory = snapDirectory;
@@ -64,6 +68,15 @@ public final class Recovery {
         this.options = options;
         this.digestCheck = new DigestCheck(options.compareDigests());
         this.replay = new LogReplay(options, digestCheck);
+    }
+
+    /**
+     * Makes {@link #run} throw if the log of the {@link ReachedZxid} is missing. Otherwise such data counts as shortened.
+     *
+     * @param lossId the {@link ReachedZxid#lossId} that the operator has accepted, or an empty string
+     */
+    void refuseLostLog(String lossId) {
+        acceptedLoss = lossId;
     }
 
     public RecoveredState run() throws IOException {
@@ -274,11 +287,29 @@ public final class Recovery {
                 BackgroundFileWork rewriting = LogRepair.rewriting(disk, reader)) {
             replay.run(tree, reader, rewriting);
             requireReached(tree.lastZxid());
+            ReachedZxid unreached = ReachedZxid.beyond(disk, snapDirectory, tree.lastZxid());
+            if (unreached != null && acceptedLoss != null && unreached.lacksLog(reader)) {
+                acceptOrRefuse(unreached);
+                unreached = null;
+            }
             shortened = reader.endsBeforeMark();
+            shortened |= unreached != null;
             for (String repair : LogRepair.apply(disk, logDirectory, reader, rewriting.await())) {
                 LOG.warn("{}", repair);
             }
         }
+    }
+
+    private void acceptOrRefuse(ReachedZxid lost) throws IOException {
+        if (!lost.lossId().equals(acceptedLoss)) {
+            throw Damage.lostLog(lost, logDirectory, tree.lastZxid());
+        }
+        LOG.warn(
+                "{}. Starting without its writes, because paddock.acceptDataLoss names this loss. Restart the"
+                        + " clients, because zxids, znode versions and sequence numbers repeat",
+                Damage.lostLogFinding(lost, logDirectory, tree.lastZxid()));
+        FsyncMark.remove(disk, logDirectory);
+        ReachedZxid.remove(disk, snapDirectory);
     }
 
     /** Neither snapshot nor log: an empty database, or a lost one (storage, section 3.3). */
@@ -293,7 +324,12 @@ public final class Recovery {
                     logDirectory);
             return state(-1, startNanos, System.nanoTime());
         }
-        FsyncMark.remove(disk, logDirectory); // It describes a database that is gone.
+        ReachedZxid unreached = ReachedZxid.beyond(disk, snapDirectory, 0);
+        if (unreached != null && acceptedLoss != null && !markerExists()) {
+            acceptOrRefuse(unreached);
+        }
+        FsyncMark.remove(disk, logDirectory); // Both marks describe a database that is gone.
+        ReachedZxid.remove(disk, snapDirectory);
         writeEmptySnapshot();
         removeMarker();
         return state(0, startNanos, System.nanoTime());

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * snapshot's size. The random amounts keep the servers of an ensemble from taking their snapshots together.
  *
  * <p>An external purge script may keep only the newest {@link #LOGS_KEPT} logs. So the schedule rolls the log only for a snapshot. If other
- * causes create that many logs, the schedule also takes a snapshot.
+ * causes create that many logs, the schedule also takes a snapshot, and no further log begins before that snapshot is complete.
  *
  * <p>The tree of a server without a leader may contain uncommitted transactions, so a due snapshot waits until there is a leader.
  * Thread-safe.

@@ -23,11 +23,16 @@ public class LogSpace implements TxnLogListener {
     }
 
     @Override
+    public void reopening(long zxid) {
+        openLog = zxid;
+    }
+
+    @Override
     public void ended() {
         openLog = -1;
     }
 
-    /** True if the log file with that zxid in its name will never be written again. Any thread may call this. */
+    /** True if the log file with that zxid in its name will not be written again once a snapshot covers it. Any thread may call this. */
     public boolean isClosed(long logZxid) {
         return logZxid != openLog;
     }

@@ -7,6 +7,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.storage.log.LogTask;
+import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
@@ -122,9 +123,10 @@ public final class HistoryKeeper {
         this.quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
     }
 
-    /** Reports each later truncation and replacement to the tracker. Call before the log thread starts. */
+    /** Reports each later truncation and replacement to the tracker, which also watches the epoch files. Call before the log thread starts. */
     public void reportTo(NeededFiles tracker) {
         neededFiles = tracker;
+        tracker.watch(epochs);
     }
 
     /** See {@link HistoryFiles#useIndex}. Call before the log thread starts. */
@@ -302,6 +304,7 @@ public final class HistoryKeeper {
             epochs.write(accepted, current);
             if (withoutData && current != epochAtStart) {
                 log.removeRecoveredMark();
+                ReachedZxid.removeIfBeyond(disk, directories.snapshots(), log.lastZxid());
             }
             withoutData &= current == epochAtStart; // The server now has the whole history of a new epoch.
             if (restored) {

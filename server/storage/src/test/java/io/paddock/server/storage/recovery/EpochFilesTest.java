@@ -43,6 +43,22 @@ class EpochFilesTest {
     }
 
     @Test
+    void aRunningServerWithDataWritesItsVanishedFilesAgain() throws IOException {
+        SimDisk running = Records.disk();
+        DataDirs directories = new DataDirs(Records.LOGS, Records.LOGS);
+        RunningServer server = RunningServer.standalone(running, directories, "");
+        EpochFiles epochs = new EpochFiles(running, Records.LOGS);
+        server.files.watch(epochs);
+        epochs.write(7, 5);
+        running.lose(Records.LOGS.resolve("acceptedEpoch"));
+        running.lose(Records.LOGS.resolve("currentEpoch"));
+
+        server.files.check(server.log);
+        running.crash(SimDisk.Loss.NOTHING_SURVIVES);
+        assertThat(new EpochFiles(running, Records.LOGS).stored()).isEqualTo(new EpochFiles.Epochs(7, 5));
+    }
+
+    @Test
     void missingFilesFollowFromTheHistory() throws IOException {
         assertThat(new EpochFiles(disk, DIRECTORY).load(Zxid.of(3, 9))).isEqualTo(new Epochs(3, 3));
         assertThat(text("currentEpoch")).isEqualTo("3");

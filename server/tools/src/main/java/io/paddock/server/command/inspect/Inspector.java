@@ -13,8 +13,10 @@ import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.InspectedLog;
 import io.paddock.server.storage.log.LogCorruptionErrors;
 import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.log.TailCheck;
 import io.paddock.server.storage.log.TxnLogReader;
+import io.paddock.server.storage.recovery.Damage;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.EpochFiles;
@@ -167,7 +169,14 @@ final class Inspector {
                 lastTimeMs = timeOf(reader);
                 lastZxid = reader.zxid();
             }
-            if (reader.shortfall() != null) {
+            ReachedZxid unreached = ReachedZxid.beyond(disk, directories.snapshots(), lastZxid);
+            if (unreached != null && unreached.lacksLog(reader)) {
+                add(
+                        Exit.WARNING,
+                        Damage.lostLogFinding(unreached, directories.logs(), lastZxid)
+                                + ". Prefer another copy. A standalone server starts only with paddock.acceptDataLoss="
+                                + unreached.lossId());
+            } else if (reader.shortfall() != null) {
                 add(Exit.WARNING, reader.shortfall());
             } else if (reader.endsBeforeMark()) {
                 add(

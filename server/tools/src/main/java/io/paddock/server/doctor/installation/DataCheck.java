@@ -15,6 +15,7 @@ import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.EpochFiles;
@@ -84,7 +85,7 @@ final class DataCheck {
                 remedy = othersHaveQuorum() && e.restorable()
                         ? "Resynchronize this server while the others run: stop it, move version-2 aside, and start it. "
                                 + RUNBOOK
-                        : RUNBOOK;
+                        : e.operatorSteps() == null ? RUNBOOK : oneLine(e.operatorSteps()) + " " + RUNBOOK;
             } catch (UnusableDirectory e) {
                 problem = oneLine(e.getMessage());
                 remedy =
@@ -238,15 +239,18 @@ final class DataCheck {
                 "If you restore this data as a copy, put it on all voters, or run paddock recover here. See docs/runbooks/no-quorum.md.");
     }
 
-    private void reportWithheldVote(long lastZxid) {
+    private void reportWithheldVote(long lastZxid) throws IOException {
+        boolean isUnreached = ReachedZxid.beyond(disk, directories.snapshots(), lastZxid) != null;
         report.warning(
                 Check.DATA,
                 directories.logs(),
-                "The transaction log ends at " + Zxid.toHex(lastZxid) + ", but " + FsyncMark.NAME
+                "The transaction log ends at " + Zxid.toHex(lastZxid) + ", but "
+                        + (isUnreached ? ReachedZxid.NAME : FsyncMark.NAME)
                         + " records that more was fsynced,"
                         + " as in a copy from a running server. This server withholds its vote, which could erase acknowledged"
                         + " writes that only an absent voter has.",
                 "Start all voters. To accept the loss instead, delete " + FsyncMark.NAME
+                        + (isUnreached ? " and " + ReachedZxid.NAME : "")
                         + ". See docs/runbooks/corrupt-data.md#the-end-of-the-log-is-missing.");
     }
 

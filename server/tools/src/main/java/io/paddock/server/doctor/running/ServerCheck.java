@@ -44,7 +44,7 @@ record ServerCheck(RunningServer server, Report report) {
                     Check.DATA,
                     server.address(),
                     "The server cannot restart with its data, because " + missingFile + " was deleted.",
-                    "Keep it running until a snapshot has replaced that file. See docs/concepts/durability.md#purge-scripts.");
+                    server.member().peer().facts().missingFileRemedy());
         }
         checkFsync();
         if (server.reportsSpace()) {

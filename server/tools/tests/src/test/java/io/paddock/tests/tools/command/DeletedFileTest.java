@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another program deletes a file that a running server needs for its next start. */
+/** Another program deletes a file that a server needs for its next start. */
 @Tag("long")
 class DeletedFileTest {
 
@@ -80,6 +80,30 @@ class DeletedFileTest {
 
             server.restart();
             create(server, "/before/child");
+        }
+    }
+
+    @Test
+    void aStandaloneServerWithANewLogDirectoryExitsForGoodUntilTheLossIsAccepted() throws Exception {
+        ServerSetup setup = ServerSetup.of(Installation.paddock(), folder)
+                .config("dataLogDir", folder.resolve("logs").toString());
+        String accepted;
+        try (ServerProcess server = setup.start()) {
+            create(server, "/lost");
+            server.kill();
+            Files.move(folder.resolve("logs/version-2"), folder.resolve("removed"));
+
+            assertThat(server.startAndAwaitExit()).isEqualTo(3);
+            assertThat(server.log()).contains("log.1 is missing");
+            accepted = server.log().replaceAll("(?s).*paddock.acceptDataLoss=(\\S+).*", "$1");
+        }
+        try (ServerProcess server =
+                setup.config("paddock.acceptDataLoss", accepted).start()) {
+            create(server, "/lost");
+            server.kill();
+            Files.move(folder.resolve("logs/version-2"), folder.resolve("removed-again"));
+
+            assertThat(server.startAndAwaitExit()).isEqualTo(3);
         }
     }
 

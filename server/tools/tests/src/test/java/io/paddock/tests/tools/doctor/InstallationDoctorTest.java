@@ -141,7 +141,7 @@ class InstallationDoctorTest {
             diskReserveBytes=999999999999999999     | 2 | blocker disk
             snapcount=5                             | 1 | warning no-effect .*did you mean snapCount
             jute.maxbuffer=5000000                  | 1 | warning no-effect .*jute.maxbuffer
-            txnLogSizeLimitInKb=1024                | 0 | note data txnLogSizeLimitInKb
+            txnLogSizeLimitInKb=1024                | 0 |
             flushDelay=10                           | 0 | note no-effect .*flushDelay
             """)
     void eachSettingGivesItsFinding(String line, int exitCode, String finding) throws Exception {
@@ -168,9 +168,9 @@ class InstallationDoctorTest {
     }
 
     @Test
-    void aLimitOnLogFilesIsAWarningWhereAScriptMayPurge() throws Exception {
+    void aLimitOnLogFilesIsHarmlessWhereAScriptMayPurge() throws Exception {
         Diagnosis.of(config("txnLogSizeLimitInKb=1024", "autopurge.purgeInterval=0"))
-                .assertFinds("warning data txnLogSizeLimitInKb.*newest 3 logs");
+                .assertFinds();
     }
 
     @Test

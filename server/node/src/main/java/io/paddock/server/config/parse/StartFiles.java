@@ -1,0 +1,75 @@
+package io.paddock.server.config.parse;
+
+import io.paddock.common.TextFile;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.function.Predicate;
+
+/**
+ * The files outside {@code version-2} that a start reads. The list follows the configuration file, because a reconfiguration or an operator
+ * can change that file while the server runs.
+ *
+ * @param configFile null if the server has none
+ * @param fixed the files that the configuration file does not name: {@code myid}, and those that system properties name
+ */
+public record StartFiles(Path configFile, List<Path> fixed) {
+
+    private static final List<Key> KEYS =
+            Keys.all().stream().filter(StartFiles::namesFile).toList();
+
+    private static boolean namesFile(Key key) {
+        return key.name().matches(".*Store\\.(location|passwordPath)")
+                || List.of(Keys.DYNAMIC_CONFIG_FILE, Keys.ACCESS_POLICY, Keys.SESSION_SECRET, Keys.JAAS_FILE)
+                        .contains(key);
+    }
+
+    /** Collects the files that these settings need. {@code idFile} is null for a standalone server. */
+    public static StartFiles of(Settings settings, Path idFile) {
+        List<Path> fixed = named(
+                settings.copy(), at -> settings.path() == null || !at.source().equals(settings.file()));
+        if (idFile != null) {
+            fixed.add(idFile);
+        }
+        return new StartFiles(settings.path(), List.copyOf(fixed));
+    }
+
+    /** Reads the configuration file again, and returns the files that a start would read now. */
+    public List<Path> list() {
+        List<Path> files = new ArrayList<>(fixed);
+        if (configFile != null) {
+            files.add(configFile);
+            try {
+                String name = configFile.toString();
+                List<Problem> ignored = new ArrayList<>();
+                List<Setting> entries =
+                        PropertyLines.parse(TextFile.read(configFile, StandardCharsets.ISO_8859_1), name, ignored);
+                files.addAll(named(new Settings(name, configFile, entries, new Properties(), ignored), at -> true));
+            } catch (IOException unreadable) {
+                // The caller finds out whether the configuration file has vanished.
+            }
+        }
+        return files;
+    }
+
+    private static List<Path> named(Settings settings, Predicate<Setting> counts) {
+        List<Path> files = new ArrayList<>();
+        for (Key key : KEYS) {
+            Setting at = settings.find(key);
+            try {
+                if (at != null && counts.test(at)) {
+                    files.add(Path.of(at.value()));
+                }
+            } catch (InvalidPathException notAFile) {
+                // The start reports an invalid value, and JAAS also accepts a URL.
+            }
+        }
+        return files;
+    }
+}

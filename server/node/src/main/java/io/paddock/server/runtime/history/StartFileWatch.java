@@ -1,0 +1,85 @@
+package io.paddock.server.runtime.history;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.paddock.server.config.parse.StartFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports each of the {@link StartFiles} that vanishes while the server runs. Only the operator can put such a file back. The check has its own
+ * thread, because these files may be on a network file system, which must not stall the transaction log. That thread owns the state.
+ */
+final class StartFileWatch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StartFileWatch.class);
+
+    private static final long INTERVAL_SECONDS = 1;
+
+    private final StartFiles files;
+    private final ScheduledExecutorService executor =
+            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("paddock-files", true));
+
+    /** The files that have existed. A setting without an effect may name a file that never did. */
+    private final Set<Path> seen = new HashSet<>();
+
+    /** The files that the last check did not find. An editor removes a file for a moment, so only a second check reports it. */
+    private Set<Path> absent = Set.of();
+
+    private volatile List<Path> missing = List.of();
+
+    StartFileWatch(StartFiles files) {
+        this.files = files;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The task does not throw, and stops with the thread.
+    void start() {
+        check();
+        if (!seen.isEmpty()) {
+            executor.scheduleWithFixedDelay(this::check, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    void check() {
+        List<Path> needed = files.list();
+        needed.stream().filter(Files::exists).forEach(seen::add);
+        Set<Path> nowAbsent = new LinkedHashSet<>(needed);
+        nowAbsent.removeIf(file -> !seen.contains(file) || !Files.notExists(file));
+        List<Path> nowMissing = nowAbsent.stream().filter(absent::contains).toList();
+        for (Path file : nowMissing) {
+            if (!missing.contains(file)) {
+                LOG.error(
+                        "Another program has deleted {}, which the next start needs. Put that file back before you"
+                                + " restart this server",
+                        file);
+            }
+        }
+        if (nowMissing.isEmpty() && !missing.isEmpty()) {
+            LOG.info("The configuration files are complete again: the next start needs no deleted file");
+        }
+        absent = nowAbsent;
+        missing = nowMissing;
+    }
+
+    /** Returns the name of a vanished file, or null. Any thread may call this, and it does not wait for the disk. */
+    String firstMissing() {
+        return missing.stream()
+                .map(file -> file.getFileName().toString())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Any thread may call this. */
+    void stop() throws InterruptedException {
+        executor.shutdown();
+        executor.awaitTermination(INTERVAL_SECONDS, TimeUnit.SECONDS);
+    }
+}
