@@ -46,8 +46,12 @@ public final class Main {
     /** Null unless the log is JSON. */
     private static final JsonLog JSON_LOG;
 
+    /** Null unless Logback is the logging library. */
+    private static final LogFallback LOG_FALLBACK;
+
     static {
         DnsCacheTtl.shorten(); // Before logging starts, which may look up this machine's name.
+        LOG_FALLBACK = isLogback() ? LogFallback.install(LoggerFactory.getILoggerFactory()) : null;
         JSON_LOG =
                 LOG_FORMAT == LogFormat.JSON && isLogback() ? JsonLog.install(LoggerFactory.getILoggerFactory()) : null;
         LOG_QUEUES = isLogback()
@@ -55,7 +59,7 @@ public final class Main {
                 : null;
         if (isLogback()) {
             ZooKeeperLoggers.install(LoggerFactory.getILoggerFactory());
-            LogFallback.install(LoggerFactory.getILoggerFactory(), JSON_LOG, LOG_QUEUES);
+            LOG_FALLBACK.report();
         }
     }
 
@@ -195,6 +199,11 @@ public final class Main {
     }
 
     private static ExitCode start(ServerConfig config) {
+        if (config.audit().enabled() && LOG_FALLBACK != null && LOG_FALLBACK.problem() != null) {
+            printError(LOG_FALLBACK.problem() + ". With audit.enable=true the server does not start, because audit"
+                    + " lines could be lost. Correct logback.xml, and check it with paddock doctor");
+            return ExitCode.INVALID_INVOCATION;
+        }
         CleanStop.installIfAsked();
         if (Boolean.getBoolean(PRIVATE_DATA)) {
             createPrivately(config.storage().dataDir());

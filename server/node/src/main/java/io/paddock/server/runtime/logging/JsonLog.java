@@ -52,7 +52,7 @@ public final class JsonLog {
                 .encode(new LoggingEvent(Logger.FQCN, context.getLogger(logger), level, message, cause, null)));
     }
 
-    void replacePatterns() {
+    private void replacePatterns() {
         for (Logger logger : context.getLoggerList()) {
             logger.iteratorForAppenders().forEachRemaining(this::replacePattern);
         }

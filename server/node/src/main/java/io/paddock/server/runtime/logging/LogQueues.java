@@ -43,7 +43,7 @@ public final class LogQueues {
         }
     }
 
-    void wrapAppenders() {
+    private void wrapAppenders() {
         IdentityHashMap<Appender<ILoggingEvent>, QueuedAppender> byTarget = new IdentityHashMap<>();
         for (Logger logger : context.getLoggerList()) {
             List<Appender<ILoggingEvent>> attached = new ArrayList<>();

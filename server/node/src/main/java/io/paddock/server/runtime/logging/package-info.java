@@ -1,6 +1,6 @@
 /**
  * Prevents a blocked log appender from stalling the server. In the server process, each appender runs on its own thread, with a bounded
- * queue. {@link JsonLog} switches those appenders to JSON, and {@link LogFallback} adds an appender if a faulty configuration leaves a log
- * without one. None of this applies to an embedded server, whose application configures logging itself.
+ * queue. {@link JsonLog} switches those appenders to JSON, and {@link SkippedElements} finds the faults of a configuration that lose
+ * log output. None of this applies to an embedded server, whose application configures logging itself.
  */
 package io.paddock.server.runtime.logging;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LogFallbackTest {
@@ -28,6 +29,7 @@ class LogFallbackTest {
     private final LoggerContext context = new LoggerContext();
     private final Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     private final Logger audit = context.getLogger(DroppedLines.AUDIT_LOGGER);
+    private LogFallback fallback;
     private LogQueues queues;
 
     @AfterEach
@@ -40,34 +42,65 @@ class LogFallbackTest {
         start(appender("A", "log") + CONDITIONAL_ROOT);
         assertRootHasOnlyTheFallback();
         assertThat(root.getLevel()).isEqualTo(Level.INFO);
-        assertThat(audit.iteratorForAppenders()).isExhausted();
-        assertThat(LogFallback.hasAppender(audit)).isTrue();
+        assertThat(fallback.problem()).contains("condition attribute");
     }
 
     @Test
     void anAppenderThatSharesItsFileWithAnUnusedOneIsReplaced() throws Exception {
         start(appender("unused", "log") + appender("A", "log") + ROOT);
         assertRootHasOnlyTheFallback();
+        assertThat(fallback.problem()).contains("[A]", "has the same value").doesNotContain("not referenced");
     }
 
     @Test
-    void anAppenderThatCannotOpenItsFileIsReplacedAlsoBehindAnAsyncAppender() throws Exception {
-        start(appender("B", "logback.xml/log")
-                + "<appender name='A' class='ch.qos.logback.classic.AsyncAppender'><appender-ref ref='B'/></appender>"
+    void anAppenderThatCannotOpenItsFileCountsAlsoBehindAnAsyncAppender() throws Exception {
+        start(appender("B", "logback.xml/log") + wrapper("A", "B") + ROOT);
+        assertThat(fallback.problem()).contains("logback.xml");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            <logger name='x'><appender-ref ref='B'/></logger>                                                      | [B] could not be found
+            <appender name='B' class='x.Y'/><logger name='x'><appender-ref ref='B'/></logger>                      | x.Y
+            <appender name='B' class='ch.qos.logback.core.ConsoleAppender'/><logger name='x'><appender-ref ref='B'/></logger> | No encoder
+            <condition class='x.Y'/><if><then/></if>                                                               | x.Y
+            <logger name='x'><if condition='true'><then><appender-ref ref='A'/></then></if></logger>               | condition attribute
+            """)
+    void aSkippedElementCountsAlthoughTheRootWorks(String elements, String problem) throws Exception {
+        start(appender("A", "log") + ROOT + elements);
+        assertThat(fallback.problem()).contains(problem);
+        assertThat(root.iteratorForAppenders()).toIterable().hasSize(1);
+    }
+
+    @Test
+    void unusedAppendersDoNotCount() throws Exception {
+        start(appender("A", "log")
+                + appender("sameFile", "log")
+                + appender("unwritable", "logback.xml/log")
+                + "<appender name='noJar' class='x.Z'/>"
+                + wrapper("otherWrapper", "noJar")
+                + wrapper("unusedWrapper", "unwritable")
+                + "<appender name='noClass' class='x.Y'><if condition='true'><then/></if></appender>"
                 + ROOT);
-        assertThat(root.iteratorForAppenders()).toIterable().hasSize(2);
-        assertThat(LogFallback.hasAppender(audit)).isTrue();
+        assertThat(fallback.problem()).isNull();
+    }
+
+    /** ZooKeeper's sample has both elements in its comments. */
+    @Test
+    void theOdditiesOfZooKeepersSampleDoNotCount() throws Exception {
+        start("<jmxConfigurator/>" + appender("A", "log") + ROOT + "<logger name='" + audit.getName()
+                + "' additivity='false' level='INFO, A'><appender-ref ref='A'/></logger>");
+        assertThat(fallback.problem()).isNull();
     }
 
     @Test
-    void anAuditLoggerWithoutItsAppenderWritesToTheLog() throws Exception {
-        start(appender("A", "log") + ROOT + "<logger name='" + audit.getName()
-                + "' additivity='false'><appender-ref ref='missing'/></logger>");
+    void aReloadThatSkipsTheAuditLoggerSendsItsLinesToTheRoot() throws Exception {
+        start(appender("A", "log") + ROOT);
+        load(appender("A", "log") + ROOT.replace("INFO", "WARN") + "<if condition='true'><then><logger name='"
+                + audit.getName() + "' level='INFO'/></then></if>");
         audit.info("operation=create");
         queues.flush();
-        assertThat(Files.readString(directory.resolve("log")))
-                .contains("leaves the audit log without a working appender", "operation=create");
-        assertThat(root.iteratorForAppenders()).toIterable().hasSize(1);
+        assertThat(Files.readString(directory.resolve("log"))).contains("operation=create");
     }
 
     @ParameterizedTest
@@ -94,7 +127,7 @@ class LogFallbackTest {
         assertThat(root.iteratorForAppenders())
                 .toIterable()
                 .singleElement()
-                .returns("FALLBACK", queue -> ((QueuedAppender) queue).target().getName());
+                .returns("console", queue -> ((QueuedAppender) queue).target().getName());
     }
 
     private String appender(String name, String file) {
@@ -102,11 +135,16 @@ class LogFallbackTest {
                 + "</file><encoder><pattern>%m%n</pattern></encoder></appender>";
     }
 
+    private static String wrapper(String name, String wrapped) {
+        return "<appender name='" + name + "' class='ch.qos.logback.classic.AsyncAppender'><appender-ref ref='"
+                + wrapped + "'/></appender>";
+    }
+
     private void start(String elements) throws IOException, JoranException {
         context.setMDCAdapter(new LogbackMDCAdapter());
         load(elements);
+        fallback = LogFallback.install(context);
         queues = LogQueues.install(context, 1 << 20);
-        LogFallback.install(context, null, queues);
     }
 
     private void load(String elements) throws IOException, JoranException {

@@ -35,7 +35,9 @@ public final class InstallationDoctor {
         boolean trusted = RootTrust.allows(jvm, report);
         JvmCheck.run(jvm, trusted, report);
         UnreadFiles.report(directory, jvm, report);
-        LoggingCheck.run(directory, jvm, report);
+        boolean audits = result instanceof ConfigResult.Accepted valid
+                && valid.config().audit().enabled();
+        LoggingCheck.run(directory, jvm, audits, report);
         if (!(result instanceof ConfigResult.Accepted accepted)) {
             report.skip(
                     Check.CONFIG,

@@ -1,15 +1,15 @@
 package io.paddock.server.doctor.installation;
 
+import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.model.ConfigurationModel;
-import ch.qos.logback.classic.model.LoggerContextListenerModel;
-import ch.qos.logback.classic.model.PropertiesConfiguratorModel;
+import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.Context;
 import ch.qos.logback.core.boolex.PropertyCondition;
-import ch.qos.logback.core.helpers.NOPAppender;
 import ch.qos.logback.core.joran.JoranConstants;
+import ch.qos.logback.core.joran.action.Action;
 import ch.qos.logback.core.joran.spi.ElementSelector;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.joran.spi.RuleStore;
@@ -18,19 +18,11 @@ import ch.qos.logback.core.model.AppenderModel;
 import ch.qos.logback.core.model.ComponentModel;
 import ch.qos.logback.core.model.ConversionRuleModel;
 import ch.qos.logback.core.model.DefineModel;
-import ch.qos.logback.core.model.EventEvaluatorModel;
 import ch.qos.logback.core.model.ImplicitModel;
 import ch.qos.logback.core.model.IncludeModel;
-import ch.qos.logback.core.model.InsertFromJNDIModel;
 import ch.qos.logback.core.model.Model;
-import ch.qos.logback.core.model.ParamModel;
 import ch.qos.logback.core.model.PropertyModel;
 import ch.qos.logback.core.model.ResourceModel;
-import ch.qos.logback.core.model.SequenceNumberGeneratorModel;
-import ch.qos.logback.core.model.SerializeModelModel;
-import ch.qos.logback.core.model.ShutdownHookModel;
-import ch.qos.logback.core.model.SiftModel;
-import ch.qos.logback.core.model.StatusListenerModel;
 import ch.qos.logback.core.model.conditional.ByPropertiesConditionModel;
 import ch.qos.logback.core.model.processor.AppenderModelHandler;
 import ch.qos.logback.core.model.processor.DefaultProcessor;
@@ -45,14 +37,18 @@ import ch.qos.logback.core.model.processor.PropertyModelHandler;
 import ch.qos.logback.core.model.processor.conditional.ByPropertiesConditionModelHandler;
 import ch.qos.logback.core.spi.ContextAwarePropertyContainer;
 import ch.qos.logback.core.spi.PropertyDefiner;
+import ch.qos.logback.core.status.Status;
 import io.paddock.server.runtime.ZooKeeperLoggers;
+import io.paddock.server.runtime.logging.SkippedElements;
 import java.io.File;
 import java.net.URL;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.slf4j.event.Level;
 
 /**
  * Lets Logback apply a {@code logback.xml} to a separate logger context, so that the doctor need not reimplement Logback's rules for
@@ -61,23 +57,11 @@ import java.util.function.Function;
  */
 final class LogbackDryRun {
 
-    /**
-     * The elements that are ignored, because they would have side effects. {@code ConfigurationModel}, for example, would print Logback's
-     * status and watch the file.
-     */
-    private static final List<Class<? extends Model>> NOT_APPLIED = List.of(
-            ConfigurationModel.class,
-            ConversionRuleModel.class,
-            EventEvaluatorModel.class,
-            InsertFromJNDIModel.class,
-            LoggerContextListenerModel.class,
-            ParamModel.class,
-            PropertiesConfiguratorModel.class,
-            SequenceNumberGeneratorModel.class,
-            SerializeModelModel.class,
-            ShutdownHookModel.class,
-            SiftModel.class,
-            StatusListenerModel.class);
+    /** The elements that Logback's parser gets rules for. Other elements could have side effects, and are ignored as unknown. */
+    private static final Pattern KNOWN_TAGS = Pattern.compile(
+            "configuration|included?|import|(substitution)?property|variable|timestamp|define|conversionRule"
+                    + "|condition|if|then|else|logger|root|level|appender(-ref)?",
+            Pattern.CASE_INSENSITIVE);
 
     /** Stops the recursion if a file includes itself. */
     private static final int INCLUDES_MAX = 100;
@@ -85,9 +69,9 @@ final class LogbackDryRun {
     private final LoggerContext loggers = new LoggerContext();
     private final Configurator configurator = new Configurator();
     private final Function<String, File> resources;
-    private final IdentityHashMap<Model, File> includedFiles = new IdentityHashMap<>();
+    private final List<Status> statuses = new ArrayList<>();
     private final List<Model> unevaluated = new ArrayList<>();
-    private final List<String> actionClasses = new ArrayList<>();
+    private int includes;
 
     private LogbackDryRun(Function<String, File> resources) {
         this.resources = resources;
@@ -104,6 +88,7 @@ final class LogbackDryRun {
             throws JoranException {
         LogbackDryRun run = new LogbackDryRun(resources);
         properties.forEach(run.loggers::putProperty);
+        run.loggers.getStatusManager().add((Status status) -> run.statuses.add(status));
         run.configurator.doConfigure(file);
         if (run.interpretation() == null) {
             throw new IllegalArgumentException("it has no <configuration> element");
@@ -112,9 +97,14 @@ final class LogbackDryRun {
         return run;
     }
 
-    /** The loggers as the server would have them, and Logback's status messages. */
-    LoggerContext loggers() {
-        return loggers;
+    List<String> skipped() {
+        return SkippedElements.find(loggers, statuses);
+    }
+
+    /** Returns true if the logger's lines of this level would reach no appender. */
+    boolean isUnwritten(String logger, Level level) {
+        loggers.getLogger(logger).atLevel(level).log("A stub discards this line");
+        return loggers.getObject(logger) == null;
     }
 
     /** The file's elements, with those of included files. Logback has marked the elements that it skips. */
@@ -122,23 +112,15 @@ final class LogbackDryRun {
         return interpretation().getTopModel();
     }
 
-    /** Returns the file that an {@code <include>} has read, or null. */
-    File includedFile(Model element) {
-        return includedFiles.get(element);
-    }
-
     /** Returns the elements that could change the result, but were skipped because they need the network or one of the operator's classes. */
     List<Model> unevaluated() {
         return List.copyOf(unevaluated);
     }
 
-    /** The classes of the {@code <newRule>} elements, which are not among {@link #elements}. */
-    List<String> actionClasses() {
-        return List.copyOf(actionClasses);
-    }
-
-    boolean hasCreated(String appender) {
-        return ((Map<?, ?>) interpretation().getObjectMap().get(JoranConstants.APPENDER_BAG)).containsKey(appender);
+    boolean isUsed(AppenderModel element) {
+        Map<?, ?> appenders = (Map<?, ?>) interpretation().getObjectMap().get(JoranConstants.APPENDER_BAG);
+        return appenders.get(value(element.getName())) instanceof Appender<?> stub
+                && SkippedElements.isUsed(loggers, stub);
     }
 
     /** Returns the text with its variables substituted. */
@@ -158,8 +140,10 @@ final class LogbackDryRun {
     private final class Configurator extends JoranConfigurator {
         private final RuleStore rules = new SimpleRuleStore(loggers) {
             @Override
-            public void addRule(ElementSelector selector, String actionClass) {
-                actionClasses.add(actionClass);
+            public void addRule(ElementSelector selector, Supplier<Action> action) {
+                if (KNOWN_TAGS.matcher(selector.peekLast()).matches()) {
+                    super.addRule(selector, action);
+                }
             }
         };
 
@@ -181,7 +165,8 @@ final class LogbackDryRun {
         @Override
         protected void addModelHandlerAssociations(DefaultProcessor processor) {
             super.addModelHandlerAssociations(processor);
-            NOT_APPLIED.forEach(type -> processor.addHandler(type, NOPModelHandler::makeInstance));
+            processor.addHandler(ConfigurationModel.class, NOPModelHandler::makeInstance); // It would watch the file.
+            processor.addHandler(ConversionRuleModel.class, NOPModelHandler::makeInstance);
             processor.addHandler(IncludeModel.class, (logs, state) -> new LocalInclude(logs));
             processor.addHandler(PropertyModel.class, (logs, state) -> new LocalProperty(logs));
             processor.addHandler(DefineModel.class, (logs, state) -> new BuiltInOnly(new DefineModelHandler(logs)));
@@ -205,6 +190,19 @@ final class LogbackDryRun {
         }
     }
 
+    /** Discards its lines. Like a wrapper, it accepts a reference to another appender. Public, because Logback creates it by name. */
+    public static final class Stub extends AsyncAppender {
+        @Override
+        public void start() {
+            started = true;
+        }
+
+        @Override
+        public void doAppend(ILoggingEvent event) {
+            context.putObject(event.getLoggerName(), event); // For isUnwritten.
+        }
+    }
+
     private static final class StubAppenderHandler extends AppenderModelHandler<Object> {
         StubAppenderHandler(Context context) {
             super(context);
@@ -214,7 +212,7 @@ final class LogbackDryRun {
         public void handle(ModelInterpretationContext state, Model element) throws ModelHandlerException {
             AppenderModel appender = (AppenderModel) element;
             String className = appender.getClassName();
-            appender.setClassName(NOPAppender.class.getName());
+            appender.setClassName(Stub.class.getName());
             super.handle(state, appender);
             appender.setClassName(className);
         }
@@ -232,11 +230,10 @@ final class LogbackDryRun {
                 return null;
             }
             boolean isLocal = url.getProtocol().equals("file") && url.getHost().isEmpty();
-            if (!isLocal || includedFiles.size() >= INCLUDES_MAX) {
+            if (!isLocal || ++includes > INCLUDES_MAX) {
                 unevaluated.add(element);
                 return null;
             }
-            includedFiles.put(element, LoggingCheck.fileOf(url.toString()));
             return url;
         }
 

@@ -1,55 +1,44 @@
 package io.paddock.server.doctor.installation;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.model.AppenderModel;
-import ch.qos.logback.core.model.AppenderRefModel;
 import ch.qos.logback.core.model.ComponentModel;
 import ch.qos.logback.core.model.Model;
-import ch.qos.logback.core.model.conditional.IfModel;
-import ch.qos.logback.core.status.Status;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.runtime.logging.DroppedLines;
-import io.paddock.server.runtime.logging.LogFallback;
+import io.paddock.server.runtime.logging.SkippedElements;
 import io.paddock.server.storage.recovery.DataDirs;
 import java.io.File;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.slf4j.event.Level;
 
 /**
- * Reports the elements of a {@code logback.xml} that the server's Logback would skip, and checks that the server's log and the audit log
- * would still be written. Used once, by one thread.
+ * Predicts the {@link SkippedElements} of a {@code logback.xml}. The dry run creates no real appender, so this class checks their classes
+ * and files itself.
+ *
+ * @param audits true with {@code audit.enable=true}, which makes the server refuse to start with skipped elements
  */
-final class LogbackFileCheck {
+record LogbackFileCheck(LogbackDryRun run, File file, boolean audits, ClassLoader loader, Report report) {
 
     /** Logback appends this to the name of a variable that has no value. */
     private static final String UNDEFINED = "_IS_UNDEFINED";
 
-    private final LogbackDryRun run;
-    private final ClassLoader loader;
-    private final Report report;
-
-    /** The appenders that are referenced but never created, each with the file of its first reference. */
-    private final Map<String, File> missingAppenders = new LinkedHashMap<>();
-
-    /** True once a blocker has been reported. It may be the cause of missing appenders, so those are not reported separately. */
-    private boolean hasBlocker;
-
-    private LogbackFileCheck(LogbackDryRun run, ClassLoader loader, Report report) {
-        this.run = run;
-        this.loader = loader;
-        this.report = report;
-    }
-
     /** See {@link LogbackDryRun#of} for {@code resources}. */
-    static void run(File file, ServerJvm jvm, ClassLoader loader, Function<String, File> resources, Report report) {
+    static void run(
+            File file,
+            ServerJvm jvm,
+            boolean audits,
+            ClassLoader loader,
+            Function<String, File> resources,
+            Report report) {
         try {
-            new LogbackFileCheck(LogbackDryRun.of(file, jvm.logProperties(), resources), loader, report).check(file);
+            new LogbackFileCheck(LogbackDryRun.of(file, jvm.logProperties(), resources), file, audits, loader, report)
+                    .check();
         } catch (JoranException e) {
             report.blocker(
                     Check.LOGGING,
@@ -66,89 +55,74 @@ final class LogbackFileCheck {
         }
     }
 
-    private void check(File file) {
-        run.actionClasses().forEach(name -> checkClass(name, file));
-        checkElement(run.elements(), file);
-        for (Status status : run.loggers().getStatusManager().getCopyOfStatusList()) {
-            if (status.getThrowable() instanceof JoranException) { // An included file is not XML.
-                block(file, status.getMessage() + ", so Logback would ignore that file.", "Correct its syntax.");
-            }
-        }
-        if (hasBlocker) {
-            return;
-        } else if (!run.unevaluated().isEmpty()) {
+    private void check() {
+        List<String> skipped = new ArrayList<>(run.skipped());
+        if (!run.unevaluated().isEmpty()) {
+            skipped.retainAll(List.of(SkippedElements.CONDITION_ATTRIBUTE)); // An appender may only seem to be missing.
             report.skip(
                     Check.LOGGING,
                     file,
                     "The doctor does not evaluate " + run.unevaluated().get(0).idString()
                             + ", so it cannot tell where the log goes.",
                     "Check the server's log and audit log after the first start.");
-            return;
         }
-        String unwritten = unwrittenLog();
-        missingAppenders.forEach((name, place) -> reportMissingAppender(name, place, unwritten));
-        if (missingAppenders.isEmpty() && unwritten != null) {
-            report.warning(
+        checkElement(run.elements(), skipped);
+        if (!skipped.isEmpty()) {
+            report.add(
+                    audits ? Severity.BLOCKER : Severity.WARNING,
                     Check.LOGGING,
                     file,
-                    "The " + unwritten + " has no appender, or its level is OFF. Loggers for single ZooKeeper classes"
-                            + " have no effect.",
-                    "Give <root> a level and an <appender-ref>, and also each logger with additivity=\"false\".");
+                    String.join(". ", skipped)
+                            + (audits
+                                    ? ". With audit.enable=true, the server does not start."
+                                    : ". Log output would be lost."),
+                    "Correct this file, or the file that it includes. Each appender needs its own writable file, even an unused one.");
+        } else if (run.unevaluated().isEmpty()) {
+            if (run.isUnwritten("io.paddock.server.runtime", Level.ERROR)) {
+                warnUnwritten("server's log");
+            } else if (audits && run.isUnwritten(DroppedLines.AUDIT_LOGGER, Level.INFO)) {
+                warnUnwritten("audit log");
+            }
         }
     }
 
-    private void checkElement(Model element, File file) {
+    private void warnUnwritten(String log) {
+        report.warning(
+                Check.LOGGING,
+                file,
+                "The " + log
+                        + " has no appender, or its level is too high. Loggers for single ZooKeeper classes have no effect.",
+                "Give <root> a level and an <appender-ref>, and also each logger with additivity=\"false\".");
+    }
+
+    private void checkElement(Model element, List<String> skipped) {
         if (element.isSkipped()) {
             return;
         }
         if (element instanceof ComponentModel component && component.getClassName() != null) {
-            checkClass(run.className(component), file);
-        }
-        if (element instanceof IfModel condition
-                && condition.getCondition() != null
-                && condition.getBranchState() == null) {
-            block(
-                    file,
-                    "Paddock's Logback does not evaluate the condition attribute, so it skips both branches of "
-                            + element.idString() + ". Log output would be lost.",
-                    "Keep only the branch that applies. Or replace the attribute with a <condition> element before"
-                            + " the <if>, such as ch.qos.logback.core.boolex.PropertyEqualityCondition.");
-        } else if (element instanceof AppenderRefModel reference && !run.hasCreated(run.value(reference.getRef()))) {
-            missingAppenders.putIfAbsent(run.value(reference.getRef()), file);
-        } else if (element instanceof AppenderModel appender) {
-            checkLogFile(appender, file);
+            checkClass(run.className(component));
         }
         for (Model child : element.getSubModels()) {
-            checkElement(child, Objects.requireNonNullElse(run.includedFile(element), file));
+            if (element instanceof AppenderModel appender
+                    && "file".equalsIgnoreCase(child.getTag())
+                    && run.isUsed(appender)) {
+                // A relative path depends on the server's working directory, which is unknown.
+                File log = new File(run.value(child.getBodyText()));
+                if (log.isAbsolute() && !log.getPath().contains(UNDEFINED) && !isWritable(log)) {
+                    skipped.add("This user cannot write " + log + ", the file of the appender " + appender.getName());
+                }
+            }
+            checkElement(child, skipped);
         }
     }
 
-    private void checkClass(String name, File file) {
-        if (name.contains(UNDEFINED)) {
-            report.skip(
+    private void checkClass(String name) {
+        if (!name.contains(UNDEFINED) && !LoggingCheck.canLoad(name, loader)) {
+            report.blocker(
                     Check.LOGGING,
-                    file,
-                    "The class name " + name + " has a variable without a known value.",
-                    "Name the class itself.");
-        } else if (!LoggingCheck.canLoad(name, loader)) {
-            block(
                     file,
                     "Paddock cannot load the class " + name + ", so log output would be lost.",
                     "Put its jar and the jars that it needs into Paddock's lib directory, or remove the element.");
-        }
-    }
-
-    /** Checks only absolute paths. A relative path depends on the server's working directory, which is unknown. */
-    private void checkLogFile(AppenderModel appender, File file) {
-        for (Model child : appender.getSubModels()) {
-            File log = new File("file".equalsIgnoreCase(child.getTag()) ? run.value(child.getBodyText()) : "");
-            if (log.isAbsolute() && !log.getPath().contains(UNDEFINED) && !isWritable(log)) {
-                report.warning(
-                        Check.LOGGING,
-                        file,
-                        "This user cannot write " + log + ", the file of the appender " + appender.getName() + ".",
-                        "Give the server's user that file and its directory, or name another file.");
-            }
         }
     }
 
@@ -156,37 +130,5 @@ final class LogbackFileCheck {
         return log.exists()
                 ? !log.isDirectory() && log.canWrite()
                 : DataDirs.isWritableOrCreatable(log.getParentFile().toPath());
-    }
-
-    private void reportMissingAppender(String name, File file, String unwritten) {
-        String collision = run.loggers().getStatusManager().getCopyOfStatusList().stream()
-                .map(Status::getMessage)
-                .filter(message -> message.startsWith("In appender [" + name + "]"))
-                .findFirst()
-                .orElse(null);
-        report.add(
-                unwritten == null ? Severity.WARNING : Severity.BLOCKER,
-                Check.LOGGING,
-                file,
-                "Logback would not create the appender " + name
-                        + (unwritten == null ? "." : ", and the " + unwritten + " would have none.")
-                        + (collision == null ? "" : " " + collision + "."),
-                collision == null
-                        ? "Define the appender, or remove the <appender-ref> elements that name it."
-                        : "Give each appender its own file and fileNamePattern. Unused appenders count too.");
-    }
-
-    /** Returns the name of a log that would not be written, or null if both the server's log and the audit log are written. */
-    private String unwrittenLog() {
-        Logger server = run.loggers().getLogger(LogFallback.SERVER_LOGGER);
-        if (!LogFallback.hasAppender(server) || server.getEffectiveLevel().equals(Level.OFF)) {
-            return "server's log";
-        }
-        return LogFallback.hasAppender(run.loggers().getLogger(DroppedLines.AUDIT_LOGGER)) ? null : "audit log";
-    }
-
-    private void block(File file, String message, String remedy) {
-        hasBlocker = true;
-        report.blocker(Check.LOGGING, file, message, remedy);
     }
 }

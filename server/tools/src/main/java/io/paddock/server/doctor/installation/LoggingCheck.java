@@ -22,7 +22,7 @@ final class LoggingCheck {
 
     private LoggingCheck() {}
 
-    static void run(Path directory, ServerJvm jvm, Report report) throws IOException {
+    static void run(Path directory, ServerJvm jvm, boolean audits, Report report) throws IOException {
         Properties properties = jvm.properties();
         try (URLClassLoader loader = jvm.classLoader()) {
             boolean hasLogback = canLoad(LOGBACK, loader);
@@ -37,7 +37,7 @@ final class LoggingCheck {
             // The class path may also hold the installation's own logback.xml.
             boolean isOwnFile = file != null && directory.toFile().equals(file.getParentFile());
             if (file != null && canLoad(LOGBACK, LoggingCheck.class.getClassLoader())) {
-                LogbackFileCheck.run(file, jvm, loader, resources, report);
+                LogbackFileCheck.run(file, jvm, audits, loader, resources, report);
             }
             if (hasLogback && log4j.isFile() && !isOwnFile && !properties.containsKey("logback.configurationFile")) {
                 report.add(
@@ -77,7 +77,7 @@ final class LoggingCheck {
     }
 
     /** Converts a {@code file:} URL to a file. Also accepts a URL that is relative or contains spaces, as Java does. */
-    static File fileOf(String url) {
+    private static File fileOf(String url) {
         try {
             return new File(URI.create(url));
         } catch (IllegalArgumentException e) {

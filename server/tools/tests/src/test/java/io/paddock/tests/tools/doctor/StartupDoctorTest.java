@@ -193,7 +193,7 @@ class StartupDoctorTest {
             <appender name="A" class="ch.qos.logback.core.ConsoleAppender"/><appender name="B" class="x.Unused"/> |
             <appender name="A" class="com.example.Kafka"/>                                              | com.example.Kafka
             <appender name="A" class="ch.qos.logback.core.FileAppender"><file>@/a.log</file><encoder class="net.logstash.E"/></appender> | net.logstash.E
-            <conversionRule conversionWord="m" converterClass="com.example.Mask"/>                      | com.example.Mask
+            <conversionRule conversionWord="m" converterClass="com.example.Mask"/><appender name="A" class="ch.qos.logback.core.ConsoleAppender"/> | com.example.Mask
             <include file="@/more.xml"/>                                                                | com.example.Included
             <appender>                                                                                  | XML
             """)
@@ -207,12 +207,17 @@ class StartupDoctorTest {
     /** ZooKeeper's Logback writes both logs with each of these files, with Janino for the conditions. A word in capitals is a file appender. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            A <if condition='isDefined("x")'><then>root(A)</then><else>root(A)</else></if>       | blocker logging .*condition attribute.*<if> at line 1
+            A <if condition='isDefined("x")'><then>root(A)</then><else>root(A)</else></if>       | blocker logging .*condition attribute.*does not start
             A <root><if condition='true'><then><appender-ref ref="A"/></then></if></root>        | blocker logging .*condition attribute
-            <include resource="more.xml"/>                                                       | blocker logging .*more.xml: .*condition attribute
+            <include resource="more.xml"/>                                                       | blocker logging .*condition attribute
             A root(A) <if condition='true'><then>B audit(B)</then></if>                          | blocker logging .*condition attribute
-            A root(A) audit(B)                                                                   | blocker logging .*appender B, and the audit log would have none
-            A A2 root(A2)                                                                        | blocker logging .*appender A2, and the server's log .*'file' has the same value
+            A root(A) audit(B)                                                                   | blocker logging .*named .B. could not be found
+            A A2 root(A2)                                                                        | blocker logging .*named .A2.*'file' has the same value
+            A <appender name="W" class="ch.qos.logback.classic.AsyncAppender"><appender-ref ref="A"/></appender> root(W) |
+            A root(A) <include file="@/zoo.cfg"/>                                                | blocker logging .*Parsing
+            A root(A) <logger name="org.apache.zookeeper.audit" additivity="false"/>             | warning logging .*audit log has no appender
+            A <root level="WARN"><appender-ref ref="A"/></root>                                  | warning logging .*audit log .*level is too high
+            A root(A) <serializeModel file="@/model"/><statusListener class="ch.qos.logback.core.status.OnFileStatusListener"><filename>@/status</filename></statusListener> |
             A A2 root(A)                                                                         |
             A <logger name="org.apache.zookeeper.server.NIOServerCnxn"><appender-ref ref="A"/></logger> | warning logging .*server's log has no appender
             A <logger name="org.apache.zookeeper"><appender-ref ref="A"/></logger>               |
@@ -222,6 +227,7 @@ class StartupDoctorTest {
     void whatLogbackWouldSkipIsReported(String elements, String finding) throws Exception {
         write("more.xml", "<included><if condition='true'><then>" + expand("A root(A)") + "</then></if></included>");
         write("log.properties", "chosen=A");
+        config("audit.enable=true");
         write("logback.xml", "<configuration>" + expand(elements) + "</configuration>");
         List<String> before = files();
         assertFinds(atMost(finding));
@@ -244,15 +250,17 @@ class StartupDoctorTest {
         write("logback.xml", "<configuration>" + expand("A root(A)") + "</configuration>");
         write("other.xml", "<configuration>" + expand("root(A)") + "</configuration>");
         write("java.env", "JVMFLAGS=-Dlogback.configurationFile=other.xml");
-        assertFinds("blocker logging .*other.xml: .*appender A");
+        assertFinds("warning logging .*other.xml: .*named .A.");
         Files.move(directory.resolve("other.xml"), directory.resolve("logback-test.xml"));
-        assertFinds("blocker logging .*logback-test.xml: .*appender A");
+        assertFinds("warning logging .*logback-test.xml: .*named .A.");
     }
 
     @Test
     void aLogFileThatCannotBeOpenedIsReported() throws Exception {
         write("logback.xml", "<configuration>" + expand("A root(A)").replace("@/", "@/zoo.cfg/") + "</configuration>");
         assertFinds("warning logging .*cannot write .*zoo.cfg.A.log");
+        config("audit.enable=true");
+        assertFinds("blocker logging .*cannot write .*zoo.cfg.A.log.*does not start");
     }
 
     /** A and A2 write the same file. */

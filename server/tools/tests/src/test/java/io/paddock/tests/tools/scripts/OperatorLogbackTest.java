@@ -44,21 +44,43 @@ class OperatorLogbackTest extends WithOneServer {
     }
 
     @Test
-    void aConditionLeavesTheServerItsLogAndItsAuditLog() throws IOException {
+    void aSkippedConditionStopsOnlyAServerWithAnAuditLog() throws IOException {
         Path conf = server.file().getParent();
         Files.writeString(
                 conf.resolve("logback.xml"),
                 LOGBACK.replaceAll("<root.*", "<if condition='true'><then>$0</then></if>"));
-        Files.writeString(
-                server.file(), Files.readString(server.file()) + "admin.enableServer=false\naudit.enable=true\n");
+        Files.writeString(server.file(), Files.readString(server.file()) + "admin.enableServer=false\n");
         assertThat(paddock.zkServer("--config", conf.toString(), "start").exitCode())
                 .isZero();
         assertThat(paddock.zkServer("--config", conf.toString(), "stop").exitCode())
                 .isZero();
         assertThat(Files.readString(paddock.outFile(paddock.home().resolve("logs"))))
-                .contains("leaves the server's log without a working appender", "binding to port")
-                .contains("operation=serverStart")
+                .contains("loses log output", "binding to port")
                 .doesNotContain(" - DEBUG ");
+
+        Files.writeString(server.file(), Files.readString(server.file()) + "audit.enable=true\n");
+        Outcome refused = paddock.zkServer("--config", conf.toString(), "start");
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.out() + refused.err()).contains("condition attribute", "the server does not start");
+    }
+
+    /** The root's level hides the audit lines. The loggers push the warning out of Logback's bounded status list. */
+    @Test
+    void aSkippedAuditLoggerIsFoundAmongManyStatusMessages() throws IOException {
+        Path conf = server.file().getParent();
+        String loggers = "<logger name='other' level='INFO'/>".repeat(200);
+        String properties = "<timestamp key='t' datePattern='yyyy'/>".repeat(200);
+        String audit =
+                "<if condition='true'><then><logger name='org.apache.zookeeper.audit' level='INFO'/></then></if>";
+        Files.writeString(
+                conf.resolve("logback.xml"),
+                LOGBACK.replace(
+                        "<logger name=\"org.apache.zookeeper\" level=\"INFO\"/>", properties + audit + loggers));
+        Files.writeString(
+                server.file(), Files.readString(server.file()) + "admin.enableServer=false\naudit.enable=true\n");
+        Outcome refused = paddock.zkServer("--config", conf.toString(), "start");
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.out() + refused.err()).contains("condition attribute", "the server does not start");
     }
 
     @Test
