@@ -245,6 +245,13 @@ class ServerConfigReaderTest {
     }
 
     @Test
+    void anUnknownEntryIsNotLoggedBecauseItCanHoldAPassword() throws IOException {
+        ConfigResult result = read(SMALLEST + "hunter2\naHVudGVyMg==\nssl.keyStore.pwd=hunter2 # old\n");
+        assertThat(result.problems()).extracting(Problem::line).containsExactly(3, 4, 5, 5);
+        assertThat(result.problems().toString()).contains("ssl.keyStore.pwd").doesNotContain("hunter2", "aHVudGVyMg");
+    }
+
+    @Test
     void theSampleValuesArriveWhereTheyBelong() throws IOException {
         ServerConfig config = accepted("""
                 tickTime=2000

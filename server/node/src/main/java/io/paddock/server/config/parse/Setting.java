@@ -1,5 +1,6 @@
 package io.paddock.server.config.parse;
 
+import io.paddock.server.config.keys.Keys;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -23,6 +24,9 @@ public record Setting(String key, String value, String source, int line) {
     /** Only a custom authentication provider knows which of its options are secret. */
     private static final Pattern PROVIDER_OPTION = Pattern.compile("authprovider\\.[^.]*+\\.");
 
+    /** The settings that {@code myid} and the dynamic configuration hold beside the known keys. */
+    private static final List<String> OTHER_FILES = List.of("myid", "version");
+
     /** A key that should be in the file and is not. */
     public static Setting missing(String key, String file) {
         return new Setting(key, null, file, 0);
@@ -41,7 +45,20 @@ public record Setting(String key, String value, String source, int line) {
 
     /** {@code key=value}, without what must not get into a log. */
     String shown() {
-        return visible(key) + "=" + (isSecret(key) ? HIDDEN : visible(value));
+        if (mayBeSecretLine()) {
+            return HIDDEN;
+        }
+        return visible(key) + "=" + (isSecret(key) || isUnknown() ? HIDDEN : visible(value));
+    }
+
+    /** A password that an editor has wrapped onto its own line reads as an unknown key without a value. */
+    public boolean mayBeSecretLine() {
+        return isUnknown() && value != null && value.matches("=*");
+    }
+
+    /** An unknown key can be a misspelled key of a secret. */
+    private boolean isUnknown() {
+        return !source.equals(COMMAND_LINE) && !Keys.isKnown(key) && !OTHER_FILES.contains(key);
     }
 
     /** True if the value of such a key is for nobody's eyes. */

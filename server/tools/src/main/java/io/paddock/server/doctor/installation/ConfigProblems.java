@@ -60,9 +60,6 @@ final class ConfigProblems {
         } else if (at.source().equals("-D")) {
             return "-D" + at.key();
         }
-        // A password that an editor wrapped onto its own line reads as an unknown key without a value.
-        boolean maybeSecret =
-                !Keys.isKnown(at.key()) && at.value() != null && at.value().matches("=*");
-        return at.source() + (at.line() > 0 ? ":" + at.line() : "") + (maybeSecret ? "" : " " + at.key());
+        return at.source() + (at.line() > 0 ? ":" + at.line() : "") + (at.mayBeSecretLine() ? "" : " " + at.key());
     }
 }
