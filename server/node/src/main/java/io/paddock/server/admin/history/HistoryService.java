@@ -201,16 +201,18 @@ public final class HistoryService {
 
     /**
      * Waits until the pending transactions are in the log, because the other voters can commit a write before this server has logged it.
-     * The wait is limited, so that the older history can still be searched while the disk is stalled.
+     * Refuses the request if the disk is stalled, because the result would lack acknowledged changes.
      */
     private void awaitLog() {
         CountDownLatch logged = new CountDownLatch(1);
         logThread.execute(logged::countDown);
         try {
             if (!logged.await(LOG_WAIT_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn(
-                        "A history search may miss the newest changes, because the transaction log is more than {} s behind. Ask another server.",
-                        LOG_WAIT_SECONDS);
+                throw new Refused(
+                        Refused.UNAVAILABLE,
+                        "This server's transaction log is more than " + LOG_WAIT_SECONDS
+                                + " s behind, so it lacks the newest changes."
+                                + " Ask another server, or read its files with paddock history --dir.");
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();

@@ -17,6 +17,7 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,16 @@ class HistoryServiceTest {
 
         assertThat(status(history.search(ROOT))).isEqualTo(200);
         assertThat(afterStatus).isCompletedWithValue(true);
+    }
+
+    @Test
+    @Tag("long")
+    void aStalledLogFailsTheSearchInsteadOfHidingTheNewestChanges() throws IOException {
+        logThread = neverRun -> {};
+        open();
+        mode.complete(Mode.FOLLOWER);
+
+        assertThat(status(history.search(ROOT))).isEqualTo(503);
     }
 
     private void open() throws IOException {
