@@ -238,11 +238,11 @@ public final class BackupActions {
 
     private long chooseEpoch(BackupCall.Restore call, HistoryReplacement.Epochs epochs) throws BackupProblem {
         if (call.epoch == 0) {
-            if (epochs.replacesUnusedRestore()) {
-                err.println(
-                        "Warning: this server was just restored to another state, so it gets a higher epoch. Restore the other"
-                                + " servers with --epoch " + epochs.usual()
-                                + ", or this server can erase their writes.");
+            if (epochs.replacesUnusedRestore() && call.isMember) {
+                throw new BackupProblem(
+                        "This server was just restored to another state, so it needs a higher epoch than the other servers"
+                                + " would get, and could erase their writes. Nothing was changed. Restore every server with --epoch "
+                                + epochs.usual() + ".");
             }
             return epochs.usual();
         }

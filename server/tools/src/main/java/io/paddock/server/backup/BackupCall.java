@@ -59,6 +59,13 @@ public abstract sealed class BackupCall {
 
         @Option(names = "--foreign", description = "Restore even if the backup belongs to another database.")
         boolean foreign;
+
+        /** Whether the server belongs to an ensemble, whose servers must all get the same epoch. */
+        boolean isMember;
+
+        public void setMember(boolean member) {
+            isMember = member;
+        }
     }
 
     @Command(name = "export", header = "Write a subtree to a file, for the shell's import command")

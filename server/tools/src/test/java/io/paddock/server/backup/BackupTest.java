@@ -556,9 +556,12 @@ class BackupTest {
         Outcome refused = call(target, "", "restore", backups, "--epoch", 256);
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.err()).contains("needs at least 257", "--epoch 512");
-        Outcome second = call(target, "", "restore", backups);
-        assertThat(second.out()).contains("The new epoch is 512.");
-        assertThat(second.err()).contains("Restore the other servers with --epoch 512");
+        Files.writeString(target.snapshots().resolveSibling("myid"), "1");
+        Outcome withoutEpoch = call(target, "", "restore", backups);
+        assertThat(withoutEpoch.exitCode()).isEqualTo(1);
+        assertThat(withoutEpoch.err()).contains("Restore every server with --epoch 512");
+        assertThat(recovered().tree().lastZxid()).isEqualTo(Zxid.of(256, 0));
+        assertThat(call(target, "", "restore", backups, "--epoch", 512).out()).contains("The new epoch is 512.");
 
         DataDirs other = DataDirs.of(folder.resolve("other"), folder.resolve("other"));
         call(other, "", "restore", backups, "--epoch", 512);

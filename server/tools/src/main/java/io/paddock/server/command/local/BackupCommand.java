@@ -109,7 +109,8 @@ public final class BackupCommand implements Subcommand, Aliased {
         if (call instanceof Take && end == null) {
             return Exit.FAILED;
         }
-        if (call instanceof Restore) {
+        if (call instanceof Restore restore) {
+            restore.setMember(server.config().values().isMember());
             ServingPeers.requireNone(server.config());
         }
         BackupActions actions = new BackupActions(terminal.rawOut(), terminal.rawErr());
