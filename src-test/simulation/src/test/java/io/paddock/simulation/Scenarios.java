@@ -23,6 +23,8 @@ final class Scenarios {
             ElectionScenarioTest.class,
             MemberListScenarioTest.class,
             HeavyVoterScenarioTest.class,
+            DeletedDataScenarioTest.class,
+            FormerStandaloneScenarioTest.class,
             BareQuorumScenarioTest.class,
             DivergedHistoryScenarioTest.class,
             RecoveryCommandScenarioTest.class,

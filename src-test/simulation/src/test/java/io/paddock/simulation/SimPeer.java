@@ -115,6 +115,12 @@ final class SimPeer implements Party {
         standalone = true;
     }
 
+    /** From its next start on, this server has that list, and no longer runs standalone. */
+    void runInEnsemble(Ensemble members) {
+        standalone = false;
+        edit(members);
+    }
+
     /** Applies from the next start on. */
     void serveWith(ServingOptions options) {
         servingOptions = options;
@@ -405,6 +411,14 @@ final class SimPeer implements Party {
             end(true);
         }
         storage.wipe();
+        wiped = true;
+        ghosts.lost();
+    }
+
+    /** An operator deletes {@code version-2} of this stopped server. */
+    void deleteVersion2() throws IOException {
+        trace(() -> "loses version-2");
+        storage.deleteVersion2();
         wiped = true;
         ghosts.lost();
     }

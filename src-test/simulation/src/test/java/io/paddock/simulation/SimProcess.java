@@ -222,7 +222,7 @@ final class SimProcess implements PeerWorld {
                                 ensemble,
                                 ensemble,
                                 EnsembleText.write(ensemble),
-                                world.electionOptions(),
+                                world.electionOptions().withHadData(storage.hadData()),
                                 world.variant().oracle(sid)),
                         this,
                         ReplicaListener.NONE,
@@ -844,6 +844,11 @@ final class SimProcess implements PeerWorld {
     @Override
     public void runExclusive(Runnable change) {
         driver.runExclusive(change);
+    }
+
+    @Override
+    public void historyShared() {
+        storage.onHistoryShared();
     }
 
     @Override

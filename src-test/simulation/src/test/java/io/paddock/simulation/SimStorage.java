@@ -16,6 +16,7 @@ import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.log.TxnLogOptions;
+import io.paddock.server.storage.markers.StandaloneFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.HistoryChanges;
@@ -123,6 +124,9 @@ final class SimStorage {
 
     /** Whether the log was shortened, and no process has started with it yet. */
     private boolean hasUnseenLoss;
+
+    private boolean mayRefuse;
+    private String refusal;
 
     private boolean markTimerSet;
     private boolean purges = true;
@@ -292,8 +296,8 @@ final class SimStorage {
         cutsAhead = 0;
     }
 
-    EpochFiles.Epochs loadEpochs(RecoveredState state) {
-        EpochFiles.Epochs epochs = keeper.loadEpochs(state);
+    EpochFiles.Epochs loadEpochs(RecoveredState state) throws IOException {
+        EpochFiles.Epochs epochs = peer.isStandalone() ? startStandalone(state) : keeper.loadEpochs(state);
         if (epochs.accepted() < acceptedEpoch || epochs.current() < currentEpoch) {
             throw new Broken("S7", peer + " finds " + epochs + " after it had " + acceptedEpoch + ", " + currentEpoch);
         }
@@ -303,6 +307,34 @@ final class SimStorage {
             policy.start();
         }
         return epochs;
+    }
+
+    /** A standalone server writes no epoch files. */
+    private EpochFiles.Epochs startStandalone(RecoveredState state) throws IOException {
+        EpochFiles.Epochs stored = new EpochFiles(disk, DIRECTORY).stored();
+        new StandaloneFile(disk, DIRECTORY).onStandaloneStart(state.tree(), stored.accepted(), stored.current());
+        return new EpochFiles.Epochs(Math.max(0, stored.accepted()), Math.max(0, stored.current()));
+    }
+
+    boolean hadData() {
+        return keeper.hadData();
+    }
+
+    void onHistoryShared() {
+        if (keeper.guardsStandaloneWrites()) {
+            tasks.add(keeper::onHistoryShared);
+            wake();
+        }
+    }
+
+    /** From now on, the server may exit to keep the writes of its time as a standalone server. It then stays down. */
+    void allowRefusal() {
+        mayRefuse = true;
+    }
+
+    /** The message of that exit, or null. */
+    String refusal() {
+        return refusal;
     }
 
     /** The power fails. */
@@ -491,6 +523,16 @@ final class SimStorage {
     void wipe() {
         stop();
         replaceDisk();
+        emptied();
+    }
+
+    /** An operator deletes {@code version-2}, and leaves the files beside it. */
+    void deleteVersion2() throws IOException {
+        stop();
+        for (String name : disk.list(DIRECTORY)) {
+            disk.delete(DIRECTORY.resolve(name));
+        }
+        disk.forceDirectory(DIRECTORY);
         emptied();
     }
 
@@ -982,6 +1024,11 @@ final class SimStorage {
             peer.crash();
         } catch (StorageFailure | IOException e) {
             String reason = e.getMessage().lines().findFirst().orElse("");
+            if (mayRefuse && e.getMessage().contains("as a standalone server")) {
+                refusal = e.getMessage();
+                peer.kill(reason);
+                return false;
+            }
             requireInjectedCause(e);
             peer.kill(reason); // The machine goes on: hazard H41.
         }

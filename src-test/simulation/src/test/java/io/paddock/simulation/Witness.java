@@ -163,6 +163,20 @@ final class Witness {
         return !abandoned.isEmpty() && abandoned.contains(node.ancestor(1));
     }
 
+    /** The operator lets servers decide that lack the committed transactions. The other history counts from this point on. */
+    void forks(GhostNode common, Ensemble members) {
+        committed = common;
+        quorums = members;
+        deciding.clear();
+    }
+
+    /** A new ensemble uses the epochs of the earlier one again. */
+    void forgetLeaders() {
+        leaders.clear();
+        initial.clear();
+        labels.clear();
+    }
+
     /** All disks are lost, and the same backup is restored again. */
     void returnsToOrigin() {
         committed = origin;

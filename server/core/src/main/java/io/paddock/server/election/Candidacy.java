@@ -13,6 +13,9 @@ public record Candidacy(Kind kind, long zxid, long currentEpoch, boolean elected
     /** A voter with an empty data directory, that may be new. */
     public static final Candidacy FRESH = new Candidacy(Kind.VOTER, -1, Vote.NO_EPOCH);
 
+    /** What {@link #FRESH} becomes on a server that has recorded that it had data. */
+    static final Candidacy EMPTIED = new Candidacy(Kind.VOTER, -1, Vote.LOST_EPOCH);
+
     public enum Kind {
         VOTER,
         /**

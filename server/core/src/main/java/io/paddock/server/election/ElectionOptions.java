@@ -11,15 +11,20 @@ package io.paddock.server.election;
  *     vote of somebody was missed
  * @param newcomersMs how long new servers that are a quorum wait for voters that might have data, once; {@link #FOR_EVER} if
  *     all have to be there
+ * @param hadData whether this server has recorded that it had an ensemble's data. It then starts a new ensemble only with all voters
  */
 public record ElectionOptions(
-        long finalizeWaitMs, long resendMsMin, long resendMsMax, long unheardMsMax, long newcomersMs) {
+        long finalizeWaitMs, long resendMsMin, long resendMsMax, long unheardMsMax, long newcomersMs, boolean hadData) {
 
     public static final long FOR_EVER = Long.MAX_VALUE;
 
-    public static final ElectionOptions DEFAULTS = new ElectionOptions(200, 200, 1000, 1500, 5000);
+    public static final ElectionOptions DEFAULTS = new ElectionOptions(200, 200, 1000, 1500, 5000, false);
 
     public ElectionOptions withNewcomersMs(long ms) {
-        return new ElectionOptions(finalizeWaitMs, resendMsMin, resendMsMax, unheardMsMax, ms);
+        return new ElectionOptions(finalizeWaitMs, resendMsMin, resendMsMax, unheardMsMax, ms, hadData);
+    }
+
+    public ElectionOptions withHadData(boolean had) {
+        return new ElectionOptions(finalizeWaitMs, resendMsMin, resendMsMax, unheardMsMax, newcomersMs, had);
     }
 }

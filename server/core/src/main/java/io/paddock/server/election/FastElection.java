@@ -184,6 +184,12 @@ public final class FastElection {
             obstacles.add("this server has no data, so it cannot vote and waits for the others to elect a leader"
                     + " (if they cannot, see docs/runbooks/no-quorum.md)");
         }
+        List<Long> awaited = looks() && !candidacy.blank() ? withStandaloneWritesBeyond(proposal) : List.of();
+        if (!awaited.isEmpty()) {
+            obstacles.add("the voters " + awaited
+                    + " have reported data of a standalone server, so no server with less data may lead"
+                    + " (start them; to do without that data, stop them and restart the other servers)");
+        }
         List<Long> silent = silentVoters();
         List<Long> voteless = otherVoters(voter -> peer(voter).cannotVote());
         if (!voteless.isEmpty()) {
@@ -219,16 +225,14 @@ public final class FastElection {
 
     /** Begins to look, in a new round. */
     public void start(Candidacy newCandidacy, long nowMs, ElectionEffects effects) {
-        candidacy = newCandidacy;
+        boolean isEmpty = newCandidacy.equals(Candidacy.FRESH);
+        candidacy = isEmpty && options.hadData() ? Candidacy.EMPTIED : newCandidacy;
         state = PeerState.LOOKING;
         peers.values().forEach(peer -> peer.inElection = null);
         startMs = nowMs;
         emptyVoter.onCandidacy(candidacy);
         emptyVoter.onStart(nowMs);
-        newEnsemble = candidacy.equals(Candidacy.FRESH)
-                ? new NewEnsemble(
-                        sid, deciders, options.newcomersMs(), options.finalizeWaitMs(), voter -> peer(voter).inElection)
-                : null;
+        newEnsemble = isEmpty ? new NewEnsemble(sid, deciders, options, voter -> peer(voter).inElection) : null;
         if (candidacy.kind() != Candidacy.Kind.VOTER) {
             round = -1; // It has none of its own: it says what it hears, for somebody may know already that it is to
             // vote.
@@ -599,7 +603,19 @@ public final class FastElection {
 
     private boolean mayDecide(Vote vote, long nowMs) {
         return shortenedLogs.mayDecide(candidacy, vote, deciders, voter -> emptyVoter.showsNoNewerData(voter, vote))
-                && emptyVoter.mayDecide(vote, nowMs);
+                && emptyVoter.mayDecide(vote, nowMs)
+                && withStandaloneWritesBeyond(vote).isEmpty();
+    }
+
+    /**
+     * Returns the voters whose last vote had writes of a standalone server that the given candidate lacks. A quorum must not overrule such a
+     * voter because it is slow or restarts: clients would see a tree without acknowledged writes (hazard H56).
+     */
+    private List<Long> withStandaloneWritesBeyond(Vote vote) {
+        return otherVoters(voter -> {
+            Heard last = peer(voter).last;
+            return last != null && last.vote().isOfStandalone() && last.vote().isAheadOf(vote);
+        });
     }
 
     public ShortenedLogs shortenedLogs() {

@@ -17,9 +17,22 @@ public record Vote(long leader, long zxid, long peerEpoch) {
     /** The peer epoch of one who has never had any. */
     static final long NO_EPOCH = -1;
 
+    /** The peer epoch of an empty server that has had data. Paddock up to 1.3.0 starts no new ensemble with such a server. */
+    static final long LOST_EPOCH = -2;
+
     /** Whether the candidate has no data, and does not know of any that it lost. Others take it for one without a vote. */
     boolean isOfFresh() {
         return zxid == -1 && peerEpoch == NO_EPOCH;
+    }
+
+    /** Whether the candidate's data directory is empty, although the candidate has had data. */
+    boolean isOfEmptied() {
+        return zxid == -1 && peerEpoch == LOST_EPOCH;
+    }
+
+    /** Whether the candidate has only transactions of a standalone server, and has never had a leader. No leader has epoch 0. */
+    boolean isOfStandalone() {
+        return peerEpoch == 0 && zxid > 0 && Zxid.epoch(zxid) == 0;
     }
 
     /**

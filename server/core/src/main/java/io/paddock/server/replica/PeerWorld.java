@@ -35,6 +35,9 @@ public interface PeerWorld extends EnsembleEffects, ElectionEffects {
     /** The replica no longer holds its clients. If the result has a reason to close them, their term must end before this returns. */
     default void holdEnded(HoldResult result) {}
 
+    /** A quorum has the history with which this server has entered its serving role, and the tree shows it. Called once for each such role. */
+    default void historyShared() {}
+
     /** It leads or follows as before, in the next epoch. For one line in the log. */
     void goesOn(EnsembleRole role);
 

@@ -59,6 +59,9 @@ final class RoleMachine {
     /** The epoch in which this server last led or followed. */
     private long servedEpoch;
 
+    /** The last role for which {@link PeerWorld#historyShared} was called. */
+    private EnsembleRole sharedIn;
+
     /** The revision of the configuration that was last passed to the election. */
     private int revision;
 
@@ -213,6 +216,11 @@ final class RoleMachine {
 
     /** A zxid rollover changes the epoch, and a reconfig changes the members, without a new role. */
     private void whileServing() {
+        // Only applying the leader's transactions compares their digests with this server's tree.
+        if (sharedIn != role && !history.hasUnapplied()) {
+            sharedIn = role;
+            world.historyShared();
+        }
         if (epochOf(role) != servedEpoch) {
             servedEpoch = epochOf(role);
             election.onEstablished(servedEpoch);

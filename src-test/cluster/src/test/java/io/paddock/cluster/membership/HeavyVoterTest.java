@@ -137,6 +137,7 @@ class HeavyVoterTest {
         Files.move(
                 ensemble.dataOf(sid),
                 Files.createTempDirectory(directory, "lost").resolve("version-2"));
+        Files.deleteIfExists(ensemble.dataOf(sid).resolveSibling("paddock.had-data"));
     }
 
     private String read(long sid, String path) throws Exception {

@@ -172,7 +172,7 @@ public final class Keys {
     public static final Key FOLLOWERS_COMMIT = add("paddock.followersCommit", Scope.BARE, Form.FLAG, "true", true);
     /**
      * Time in ms that a majority of <a href="docs/operations/membership.md#servers-with-an-empty-data-directory">empty servers</a>, or one
-     * that every quorum needs, waits for the other voters before it starts a new ensemble. -1 waits for all voters.
+     * that every quorum needs, waits for the other voters before it starts a new ensemble. -1 waits for all voters, as does a server that has had data.
      */
     public static final Key NEW_ENSEMBLE_WAIT = add("paddock.newEnsembleWaitMs", Scope.BARE, Form.LONG, "5000", true);
     /** A server list with one participant runs as a standalone server. */

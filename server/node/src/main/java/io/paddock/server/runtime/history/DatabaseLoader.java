@@ -8,8 +8,10 @@ import io.paddock.server.metrics.Metrics;
 import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.markers.StandaloneFile;
 import io.paddock.server.storage.recovery.Damage;
 import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.MemberRecovery;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
@@ -90,6 +92,9 @@ public final class DatabaseLoader {
                 recovery.hasOnlyCopy(config.storage().acceptedLoss());
             }
             RecoveredState recovered = recovery.run();
+            if (ensemble == null && recovered.lastZxid() >= 0) {
+                recordStandaloneStart(source, recovered.tree());
+            }
             quarantinedFor = recovery.quarantinedFor();
             int corrupt = recovery.foundCorruptData() ? 1 : 0;
             metrics.gauge(Metric.CORRUPT_DATA_AT_START, () -> corrupt);
@@ -103,6 +108,17 @@ public final class DatabaseLoader {
                             + " and the file permissions, then restart the server.",
                     e);
         }
+    }
+
+    private void recordStandaloneStart(Disk source, Tree tree) throws IOException {
+        EpochFiles.Epochs stored;
+        try {
+            stored = new EpochFiles(source, directories.snapshots()).stored();
+        } catch (IOException corrupt) {
+            return; // A standalone server needs no epoch files, and no server joins an ensemble with these.
+        }
+        new StandaloneFile(source, directories.snapshots())
+                .onStandaloneStart(tree, stored.accepted(), stored.current());
     }
 
     /**

@@ -61,7 +61,8 @@ final class EnsembleMember implements RunMode {
         this.recoveryLog = new RecoveryLog(self.configuration(), () -> replica().recovery());
         parts.metrics()
                 .optionalGauge(Metric.SECOND_ENSEMBLE_SERVERS, recoveryLog::secondEnsembleServers, count -> count);
-        FastElection election = MemberParts.election(config, self.oracle());
+        FastElection election = MemberParts.election(
+                config, self.oracle(), parts.database().keeper().hadData());
         RoleLog roleLog = new RoleLog(
                 sid,
                 election,

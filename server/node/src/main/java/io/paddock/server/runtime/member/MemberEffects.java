@@ -220,6 +220,11 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
+    public void historyShared() {
+        storage.onHistoryShared();
+    }
+
+    @Override
     public void persistVoters(RecordedVoters voters) {
         storage.persistVoters(voters);
     }

@@ -33,12 +33,13 @@ final class MemberParts {
 
     private MemberParts() {}
 
-    static FastElection election(ServerConfig config, Oracle oracle) {
+    static FastElection election(ServerConfig config, Oracle oracle, boolean hadData) {
         Ensemble ensemble = config.ensemble().ensemble();
         String text = EnsembleText.write(ensemble);
         long newcomersMs = config.ensemble().newEnsembleWaitMs();
-        ElectionOptions options =
-                ElectionOptions.DEFAULTS.withNewcomersMs(newcomersMs < 0 ? ElectionOptions.FOR_EVER : newcomersMs);
+        ElectionOptions options = ElectionOptions.DEFAULTS
+                .withNewcomersMs(newcomersMs < 0 ? ElectionOptions.FOR_EVER : newcomersMs)
+                .withHadData(hadData);
         return new FastElection(config.serverId(), ensemble, ensemble, text, options, oracle);
     }
 

@@ -117,6 +117,10 @@ final class MemberStorage {
         files.persistVoters(voters);
     }
 
+    void onHistoryShared() {
+        files.onHistoryShared();
+    }
+
     void persistJoin(RecoveryId recovery) {
         files.persistJoin(recovery);
     }

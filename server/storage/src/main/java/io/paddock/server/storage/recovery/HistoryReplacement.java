@@ -6,6 +6,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.io.FileName;
 import io.paddock.server.storage.log.ReachedZxid;
+import io.paddock.server.storage.markers.StandaloneFile;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
@@ -156,6 +157,7 @@ public final class HistoryReplacement {
                 || name.startsWith(VotersFile.PREFIX)
                 || name.equals(ReachedZxid.NAME)
                 || name.equals(JoinFile.NAME)
+                || name.equals(StandaloneFile.NAME)
                 || name.equals(Quarantine.MARKER);
     }
 

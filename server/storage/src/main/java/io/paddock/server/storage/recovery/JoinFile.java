@@ -1,6 +1,7 @@
 package io.paddock.server.storage.recovery;
 
 import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.TextFiles;
 import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.RecoveryId;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import io.paddock.server.storage.io.FileName;
 import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.ReachedZxid;
+import io.paddock.server.storage.markers.StandaloneFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -124,7 +125,10 @@ public final class MemberRecovery {
             try {
                 return begin();
             } catch (DamagedData e) {
-                if (!othersRestore || !e.restorable()) {
+                // No leader can bring back what only a standalone server has acknowledged.
+                if (!othersRestore
+                        || !e.restorable()
+                        || new StandaloneFile(disk, snapDirectory).mayHaveWrites(logDirectory)) {
                     throw e;
                 }
                 reason = e.finding();

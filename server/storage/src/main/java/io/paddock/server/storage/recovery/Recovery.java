@@ -9,6 +9,7 @@ import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogRepair;
 import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.log.TxnLogReader;
+import io.paddock.server.storage.markers.HadDataFile;
 import io.paddock.server.storage.snapshot.DamagedSnapshot;
 import io.paddock.server.storage.snapshot.RenamedCopy;
 import io.paddock.server.storage.snapshot.SnapshotFile;
@@ -330,6 +331,9 @@ public final class Recovery {
         }
         FsyncMark.remove(disk, logDirectory); // Both marks describe a database that is gone.
         ReachedZxid.remove(disk, snapDirectory);
+        if (markerExists()) {
+            new HadDataFile(disk, snapDirectory).delete();
+        }
         writeEmptySnapshot();
         removeMarker();
         return state(0, startNanos, System.nanoTime());

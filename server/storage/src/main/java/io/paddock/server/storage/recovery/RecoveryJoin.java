@@ -5,6 +5,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.markers.StandaloneFile;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.RecoveryId;
@@ -45,6 +46,7 @@ public final class RecoveryJoin {
     private final RecoveredState state;
     private final RecoveryId own;
     private final EpochFiles.Epochs epochs;
+    private final boolean hasStandaloneWrites;
 
     /** Loads the data in the same way as a starting server. Pass a disk that discards changes. */
     public RecoveryJoin(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
@@ -54,9 +56,17 @@ public final class RecoveryJoin {
         this.isWaiting = new JoinFile(disk, directories.snapshots()).exists();
         this.state = quarantined == null ? tryLoad(disk, directories, options) : null;
         this.own = state == null ? RecoveryId.NONE : RecoveryMark.recovery(state.tree());
+        this.hasStandaloneWrites = state != null && hasStandaloneWrites(disk, directories, state);
         this.epochs = state == null
                 ? null
                 : new EpochFiles(disk, directories.snapshots()).load(state.lastZxid(), own.epoch());
+    }
+
+    private static boolean hasStandaloneWrites(Disk disk, DataDirs directories, RecoveredState state)
+            throws IOException {
+        EpochFiles.Epochs stored = new EpochFiles(disk, directories.snapshots()).stored();
+        return new StandaloneFile(disk, directories.snapshots())
+                .hasWrites(state.tree(), stored.accepted(), stored.current());
     }
 
     private static Quarantine quarantine(Disk disk, DataDirs directories) {
@@ -94,7 +104,7 @@ public final class RecoveryJoin {
         RecoveryId theirs = source.recovery();
         if (isRepeated) {
             return Effect.ABANDONS_RECOVERY;
-        } else if (theirs.follows(own) && hasWritesAfter(source.cutoff())) {
+        } else if (hasStandaloneWrites || (theirs.follows(own) && hasWritesAfter(source.cutoff()))) {
             return Effect.DISCARDS_WRITES;
         } else if (state == null
                 || own.isSame(theirs)

@@ -2,6 +2,7 @@ package io.paddock.server.storage.recovery;
 
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.TextFiles;
 import io.paddock.server.zab.wire.RecordedVoters;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,6 +9,8 @@ import io.paddock.server.storage.log.LogIndex;
 import io.paddock.server.storage.log.LogTask;
 import io.paddock.server.storage.log.ReachedZxid;
 import io.paddock.server.storage.log.TxnLog;
+import io.paddock.server.storage.markers.HadDataFile;
+import io.paddock.server.storage.markers.StandaloneFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.HistoryFiles;
@@ -69,6 +71,8 @@ public final class HistoryKeeper {
     private final HistoryFiles files;
     private final EpochFiles epochs;
     private final JoinFile joinFile;
+    private final HadDataFile hadDataFile;
+    private final StandaloneFile standaloneFile;
     private final Quarantine quarantine;
     private final Consumer<LogTask> logThread;
     private final Object lock;
@@ -88,6 +92,10 @@ public final class HistoryKeeper {
     private NeededFiles neededFiles;
 
     private long epochAtStart;
+    private boolean hadData;
+
+    /** Null unless this server has writes from its time as a standalone server that no quorum is known to have. */
+    private volatile StandaloneGuard standalone;
 
     /** The epoch of the last recovery in the history of the data on disk, or 0 if there was none. */
     private long recoveredEpoch;
@@ -120,6 +128,8 @@ public final class HistoryKeeper {
         this.files = new HistoryFiles(disk, directories.snapshots(), directories.logs(), options.keepReplaced);
         this.epochs = new EpochFiles(disk, directories.snapshots());
         this.joinFile = new JoinFile(disk, directories.snapshots());
+        this.hadDataFile = new HadDataFile(disk, directories.snapshots());
+        this.standaloneFile = new StandaloneFile(disk, directories.snapshots());
         this.quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
     }
 
@@ -152,7 +162,13 @@ public final class HistoryKeeper {
             quarantined = quarantine.reason() != null;
             withoutData = !quarantined && (lastZxid == -1 || state.shortened());
             beforeSmallFile.run();
+            EpochFiles.Epochs stored = epochs.stored();
+            if (standaloneFile.onMemberStart(state.tree(), stored.accepted(), stored.current())) {
+                standalone = new StandaloneGuard(lastZxid, state.tree().digest(), directories);
+            }
             EpochFiles.Epochs loaded = epochs.load(lastZxid, recoveredEpoch);
+            hadDataFile.onCurrentEpoch(loaded.current());
+            hadData = hadDataFile.exists();
             epochAtStart = loaded.current();
             joined = loadJoin();
             deleteJoinIfComplete(loaded.accepted());
@@ -169,11 +185,43 @@ public final class HistoryKeeper {
         }
     }
 
+    /** Whether this server has had an ensemble's data before this start, even if it has none now. Call after {@link #loadEpochs}. */
+    public boolean hadData() {
+        return hadData;
+    }
+
+    /** Whether this server exits rather than give up writes from its time as a standalone server. Any thread may call this. */
+    public boolean guardsStandaloneWrites() {
+        return standalone != null;
+    }
+
+    /** Ends the {@link StandaloneGuard}: a quorum has this server's history. */
+    public void onHistoryShared() {
+        if (guardsStandaloneWrites()) {
+            standalone = null;
+            logThread.accept(log -> {
+                standaloneFile.delete();
+                return log;
+            });
+        }
+    }
+
     /**
      * Records for the next start that this server's tree has diverged. Any thread may call this, as the server's last action. Returns the
      * message for the operator.
      */
     public String distrust(long zxid, String reason) {
+        StandaloneGuard guard = standalone;
+        if (guard != null) {
+            // The leader's history has the same zxids as the standalone one, so the leader has sent a DIFF.
+            String dispute =
+                    "The leader's data does not continue what this server wrote as a standalone server. To keep"
+                            + " those writes, first cut the log with paddock log --chop --zxid "
+                            + Zxid.toHex(guard.lastZxid());
+            return declare(
+                    () -> quarantine.declareDisputed(dispute),
+                    dispute + ", and remove " + quarantine.marker() + ".\n  " + guard.advice());
+        }
         return declare(
                 () -> quarantine.declareDiverged(zxid, reason),
                 "At the next start, this server verifies its data on disk. If that data is wrong too,"
@@ -182,6 +230,10 @@ public final class HistoryKeeper {
 
     /** Records for the next start that this server's data differs from its ensemble's. Otherwise like {@link #distrust}. */
     public String disown(Ensemble members, long leader, String reason) {
+        StandaloneGuard guard = standalone;
+        if (guard != null) {
+            return guard.advice();
+        }
         // A leader that forms a quorum by itself may have started with a new disk. This server may then have the only
         // correct data.
         if (!members.decidesWithout(options.sid) || members.isQuorum(sid -> sid == leader)) {
@@ -212,6 +264,9 @@ public final class HistoryKeeper {
 
     /** Saves a copy of the history after that zxid. No transactions may be in flight to the log. */
     public void saveDiverged(long afterZxid, Runnable onProgress) {
+        if (standalone != null && afterZxid < standalone.lastZxid()) {
+            return; // The transactions stay in the log.
+        }
         logThread.accept(log -> {
             synchronized (lock) {
                 new DivergedHistory(disk, directories, afterZxid, onProgress).save();
@@ -222,6 +277,7 @@ public final class HistoryKeeper {
 
     public void truncate(long zxid, boolean reload, Consumer<Truncated> onDone) {
         logThread.accept(log -> {
+            ifGuarded(guard -> guard.checkTruncation(zxid));
             log.close();
             Truncated result;
             synchronized (lock) {
@@ -234,6 +290,13 @@ public final class HistoryKeeper {
             onDone.accept(result);
             return logs.apply(result.done ? zxid : log.lastZxid());
         });
+    }
+
+    private void ifGuarded(Consumer<StandaloneGuard> check) {
+        StandaloneGuard guard = standalone;
+        if (guard != null) {
+            check.accept(guard);
+        }
     }
 
     private Tree recover() throws IOException {
@@ -302,6 +365,7 @@ public final class HistoryKeeper {
         logThread.accept(log -> {
             beforeSmallFile.run();
             epochs.write(accepted, current);
+            hadDataFile.onCurrentEpoch(current);
             if (withoutData && current != epochAtStart) {
                 log.removeRecoveredMark();
                 ReachedZxid.removeIfBeyond(disk, directories.snapshots(), log.lastZxid());
@@ -365,6 +429,7 @@ public final class HistoryKeeper {
                             + " Otherwise stop the servers with the unwanted data, and empty their data directories.",
                     null);
         }
+        ifGuarded(guard -> guard.checkSnapshot(capture.digest()));
         if (withoutData && zxid != 0) {
             // After a power failure during the replacement, the files would not show that data was missing before.
             quarantine.declare("it started without data, and its first sync from the leader did not finish");

@@ -16,6 +16,7 @@ import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.ReachedZxid;
+import io.paddock.server.storage.markers.HadDataFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.EpochFiles;
@@ -148,7 +149,17 @@ final class DataCheck {
     }
 
     private void reportNoData(Path directory, String message) {
-        if (isEmptyVoter) {
+        if (isEmptyVoter && Files.exists(config.storage().dataDir().resolve(HadDataFile.NAME))) {
+            report.warning(
+                    Check.DATA,
+                    directory,
+                    message + " " + HadDataFile.NAME
+                            + " shows that this server has had data. It does not vote until it has synced"
+                            + " from a leader, or until all voters run and are empty: its vote could erase acknowledged writes.",
+                    "Check dataDir, dataLogDir and their mounts, and start all voters. If they have no quorum without this server,"
+                            + " see docs/operations/membership.md#servers-with-an-empty-data-directory.");
+            return;
+        } else if (isEmptyVoter) {
             report.warning(
                     Check.DATA,
                     directory,

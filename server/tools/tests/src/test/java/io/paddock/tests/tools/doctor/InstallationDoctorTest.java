@@ -313,6 +313,9 @@ class InstallationDoctorTest {
         FileTree.delete(directory.resolve("data/version-2"));
         assertThat(Diagnosis.of(config).entries("findings"))
                 .anyMatch(finding -> finding.matches("warning data .*does not vote.*erase acknowledged writes.*"));
+        Files.createFile(directory.resolve("data/paddock.had-data"));
+        assertThat(Diagnosis.of(config).entries("findings"))
+                .anyMatch(finding -> finding.matches("warning data .*has had data.*until all voters run.*"));
         Files.createFile(directory.resolve("data/initialize"));
         assertThat(Diagnosis.of(config).entries("findings")).noneMatch(finding -> finding.contains("does not vote"));
     }
