@@ -169,6 +169,11 @@ class AdminAuthorizationTest {
 
         setRoot(List.of(new Acl(Acl.ALL, new AuthId("ip", "127.0.0.1"))));
         assertThat(http("activity", "ip")).contains("/secret/name");
+        assertThat(Http.get(url("activity"), "Authorization", "ip", "x-paddock-console", "server")
+                        .body())
+                .as("another server's console, on behalf of a visitor")
+                .contains("with_descendants")
+                .doesNotContain("/secret");
         assertThat(http("activity", ANN)).doesNotContain("/open", "/secret");
     }
 

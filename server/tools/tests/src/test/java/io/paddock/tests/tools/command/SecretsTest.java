@@ -322,8 +322,8 @@ class SecretsTest {
             console(api, token, "export?path=/app" + sid, null);
             assertThat(written.get("console export?path=/app" + sid)).contains("NO_AUTH");
             assertThat(console(api, token, "login", "super:sesame-wrong")).isNotEqualTo(200);
-            assertThat(console(api, token, "login", "super:sesame-super")).isEqualTo(200);
             assertThat(console(api, token, "login", "sesame-bare")).isEqualTo(200);
+            assertThat(console(api, token, "login", "super:sesame-super")).isEqualTo(200);
             String id = "?id=0x" + Long.toHexString(client.session().id());
             String path = "?path=/app" + sid;
             for (String request : List.of(
