@@ -86,6 +86,9 @@ public final class ImportCommand implements Command {
         } else if (run.counts().numberWarnings > 0) {
             throw new CommandFailure(
                     "The import is incomplete: some sequence counters or versions stay too low; see above.");
+        } else if (run.counts().lostTtls) {
+            throw new CommandFailure(
+                    "The import is incomplete: some znodes have lost their TTL and never expire; see above.");
         }
     }
 

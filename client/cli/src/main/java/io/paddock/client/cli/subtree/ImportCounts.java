@@ -21,6 +21,9 @@ final class ImportCounts {
     /** The part of the budget that is spent, or reserved for steps in flight. */
     long counterSteps;
 
+    /** True if a TTL znode was created as a persistent one. */
+    boolean lostTtls;
+
     // The causes of the failures.
     boolean replaceable;
     boolean denied;

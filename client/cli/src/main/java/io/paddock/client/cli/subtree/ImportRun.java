@@ -244,6 +244,7 @@ final class ImportRun {
         ExportedNode wanted = line.wanted;
         NewNode node = wanted.container() ? NewNode.container(line.path) : NewNode.persistent(line.path);
         if (wanted.ttlMs() > 0 && Boolean.FALSE.equals(ttlsEnabled)) {
+            counts.lostTtls = true;
             warn(line.path + " loses its TTL, because the server lacks extendedTypesEnabled=true.");
         } else if (wanted.ttlMs() > 0) {
             node = NewNode.ttl(line.path, Duration.ofMillis(wanted.ttlMs()));

@@ -34,6 +34,7 @@ public record SubtreeImport(
      *
      * @param numberWarnings the number of warnings about sequence counters and data versions that may remain too low
      * @param lacksNumbers true if the export lacks the sequence counter and data version of at least one znode
+     * @param lostTtls true if a TTL znode was created as a persistent one
      * @param numberNotes messages for the user about the raised data versions and the advanced sequence counters
      * @param replaceable true if overwriting would let at least one refused znode be imported
      * @param denied true if at least one znode was refused for a missing permission
@@ -46,6 +47,7 @@ public record SubtreeImport(
             long refused,
             long numberWarnings,
             boolean lacksNumbers,
+            boolean lostTtls,
             long raisedVersions,
             long counterSteps,
             List<String> numberNotes,
@@ -70,6 +72,7 @@ public record SubtreeImport(
                     counts.failures,
                     counts.numberWarnings,
                     counts.lacksNumbers,
+                    counts.lostTtls,
                     counts.raisedVersions,
                     counts.counterSteps,
                     counts.numberNotes(dryRun, counterSteps),

@@ -97,8 +97,8 @@ class ImportTest {
             assertThat(next(client, "/app/few")).isEqualTo("n-0000000030");
             assertThat(next(client, "/app/few/many")).isEqualTo(apache ? "n-0000000000" : "n-0007000000");
             assertThat(client.getData("/app/few/many").stat().version()).isEqualTo(apache ? 0 : 9);
-            assertThat(numbered.err()).contains("/app/few loses its TTL").hasLineCount(apache ? 4 : 1);
-            assertThat(numbered.exitCode()).isEqualTo(apache ? 1 : 0);
+            assertThat(numbered.err()).contains("/app/few loses its TTL").hasLineCount(apache ? 4 : 2);
+            assertThat(numbered.exitCode()).isEqualTo(1);
         }
     }
 

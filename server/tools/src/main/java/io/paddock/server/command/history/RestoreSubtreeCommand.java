@@ -122,7 +122,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
                     + ". Sequence numbers and versions that were issued later in " + root
                     + " can repeat. If there are any, take another backup and repeat the restore.");
         }
-        return counts.refused() > 0 || mayRepeat ? Exit.WARNING : Exit.OK;
+        return counts.refused() > 0 || counts.lostTtls() || mayRepeat ? Exit.WARNING : Exit.OK;
     }
 
     /** Throws if the parent is missing. Otherwise the preview would list znodes that cannot be created. */
