@@ -188,7 +188,7 @@ public final class Console implements WebPages {
                         parameters.text("in", "both"),
                         System::nanoTime));
             case "download" -> requireSession(session).data(parameters.path()).thenApply(Console::attachment);
-            default -> read(session, endpoint, parameters, channel).thenApply(Console::ok);
+            default -> read(sender, session, endpoint, parameters, channel).thenApply(Console::ok);
         };
     }
 
@@ -204,18 +204,23 @@ public final class Console implements WebPages {
     }
 
     private CompletableFuture<? extends Map<String, ?>> read(
-            ConsoleSession session, String endpoint, Parameters parameters, Channel channel) {
+            Sender sender, ConsoleSession session, String endpoint, Parameters parameters, Channel channel) {
         Caller caller = new Caller(channel, session == null ? null : session.password());
         return switch (endpoint) {
             case "server" -> CompletableFuture.completedFuture(server.overview());
             case "verdict" -> health.verdict().thenApplyAsync(fields -> fields, channel.eventLoop());
-            case "activity" -> reports.activity(server.activity(parameters.measure()), parameters.measure(), caller);
+            case "activity" ->
+                reports.activity(
+                        server.activity(parameters.measure(), tree.user(sender, session)),
+                        parameters.measure(),
+                        caller);
             case "clients" -> reports.clients(requireSession(session), parameters.text("filter", ""), caller);
             case "story" -> reports.story(requireSession(session), parameters.session(), caller);
             case "history" -> reports.history(requireSession(session), parameters, false, caller);
             case "deletes" -> reports.history(requireSession(session), parameters, true, caller);
             case "sessions" -> CompletableFuture.completedFuture(server.sessions(parameters.text("filter", "")));
-            case "session" -> CompletableFuture.completedFuture(server.session(parameters.session()));
+            case "session" ->
+                CompletableFuture.completedFuture(server.session(parameters.session(), tree.user(sender, session)));
             case "limits" -> CompletableFuture.completedFuture(Map.of("bodyBytesMax", importBytesMax));
             case "rows" ->
                 requireSession(session)

@@ -6,6 +6,8 @@ import io.paddock.common.Path;
 import io.paddock.server.storage.history.ReadAccess;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Permission checks that the web console cannot do as an ordinary client. Implemented by the runtime. Thread-safe. The methods wait for the
@@ -36,6 +38,9 @@ public interface Permissions {
 
         /** Returns the first of these paths that an ACL or the access policy does not let the user delete, or null. */
         Path firstUndeletable(List<Path> paths);
+
+        /** Gives the filter a function that returns a path itself, or its highest ancestor whose children the user cannot list. */
+        <T> T withVisiblePaths(Function<UnaryOperator<Path>, T> filter);
     }
 
     /** Checks digest credentials of the form {@code user:password}. */

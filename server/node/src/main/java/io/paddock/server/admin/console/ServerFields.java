@@ -1,5 +1,6 @@
 package io.paddock.server.admin.console;
 
+import io.paddock.common.Path;
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.ConnectionView;
@@ -36,13 +37,26 @@ final class ServerFields {
     private static final int SESSIONS_MAX = 200;
     private static final int PATHS_MAX = 500;
 
-    private record CacheEntry(long atNanos, Map<String, Object> fields) {}
+    private static final class Cached<T> {
+        private T value;
+        private long atNanos;
+
+        T get(Supplier<T> query) {
+            long nowNanos = System.nanoTime();
+            if (value == null || nowNanos - atNanos > CACHE_NANOS) {
+                value = query.get();
+                atNanos = nowNanos;
+            }
+            return value;
+        }
+    }
 
     private final ServerConfig config;
     private final Metrics metrics;
     private final ServerView server;
     private final OtherMembers others;
-    private final Map<String, CacheEntry> cache = new LinkedHashMap<>();
+    private final Cached<Map<String, Object>> overview = new Cached<>();
+    private final Cached<ActivityView> activity = new Cached<>();
 
     ServerFields(ServerConfig config, Metrics metrics, ServerView server, OtherMembers others) {
         this.config = config;
@@ -51,19 +65,9 @@ final class ServerFields {
         this.others = others;
     }
 
-    private Map<String, Object> cached(String name, Supplier<Map<String, Object>> query) {
-        long nowNanos = System.nanoTime();
-        CacheEntry last = cache.get(name);
-        if (last == null || nowNanos - last.atNanos > CACHE_NANOS) {
-            last = new CacheEntry(nowNanos, query.get());
-            cache.put(name, last);
-        }
-        return last.fields;
-    }
-
     /** Returns this server's state and totals. The page calculates rates from the totals of two responses. */
     Map<String, Object> overview() {
-        return cached("server", () -> {
+        return overview.get(() -> {
             Mode mode = server.mode();
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("time", System.currentTimeMillis());
@@ -196,8 +200,9 @@ final class ServerFields {
                 : Math.max(0, leader.zxid() - reported.zxid());
     }
 
-    Map<String, Object> activity(String by) {
-        return cached("activity " + by, () -> ActivityFields.of(server.activity(), Map.of("by", List.of(by))));
+    Map<String, Object> activity(String by, Permissions.User user) {
+        ActivityView all = activity.get(server::activity);
+        return ActivityFields.of(user.withVisiblePaths(all::withPaths), Map.of("by", List.of(by)));
     }
 
     /** Returns the sessions that are connected to this server, newest first. */
@@ -246,15 +251,21 @@ final class ServerFields {
     }
 
     /** Returns the ephemeral znodes and watches of one session. */
-    Map<String, Object> session(long id) {
+    Map<String, Object> session(long id, Permissions.User user) {
         ServerView.SessionResources resources =
                 server.holdings(List.of(id), PATHS_MAX).get(id);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", "0x" + Long.toHexString(id));
         fields.put("ephemeralCount", resources.ephemeralCount());
-        fields.put("ephemerals", resources.ephemerals());
+        fields.put("ephemerals", visible(resources.ephemerals(), user));
         fields.put("watchCount", resources.watchCount());
-        fields.put("watches", resources.watches());
+        fields.put("watches", visible(resources.watches(), user));
         return fields;
+    }
+
+    private static List<String> visible(List<String> paths, Permissions.User user) {
+        return user.withVisiblePaths(shorten -> paths.stream()
+                .filter(text -> shorten.apply(Path.of(text)).equals(Path.of(text)))
+                .toList());
     }
 }

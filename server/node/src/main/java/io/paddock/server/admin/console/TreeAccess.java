@@ -64,14 +64,23 @@ record TreeAccess(DataAccess data, Permissions permissions, List<String> require
 
     /** Throws a {@link Refusal} unless the access policy lets this page see the paths of other clients. The session may be null. */
     void checkListing(Sender sender, ConsoleSession session) {
-        Credentials own = session == null ? new Credentials(sender.address(), null, List.of()) : session.credentials();
         if (!permissions.mayListPaths(
-                sender.address(), own.withAddress(), session == null ? null : session.password())) {
+                sender.address(), identitiesOf(sender, session), session == null ? null : session.password())) {
             throw new Refusal(
                     HttpResponseStatus.FORBIDDEN,
                     "PRIVILEGED",
                     "The access policy shows other clients' paths only to a user who may read /.");
         }
+    }
+
+    /** The session is null if the request names none. */
+    Permissions.User user(Sender sender, ConsoleSession session) {
+        return permissions.user(identitiesOf(sender, session), session == null ? null : session.password());
+    }
+
+    private static List<AuthId> identitiesOf(Sender sender, ConsoleSession session) {
+        return (session == null ? new Credentials(sender.address(), null, List.of()) : session.credentials())
+                .withAddress();
     }
 
     private void checkPossible(Sender sender, Stream<String> schemes) {

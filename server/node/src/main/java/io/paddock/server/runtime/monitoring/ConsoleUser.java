@@ -13,6 +13,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +31,11 @@ record ConsoleUser(Access access, ServerState state, List<AuthId> identities, Gr
     @Override
     public boolean isOperator() {
         return ServerDataAccess.judgeByRoot(access, state, identities, true) == AccessResult.ALLOWED;
+    }
+
+    @Override
+    public <T> T withVisiblePaths(Function<UnaryOperator<Path>, T> filter) {
+        return ServerDataAccess.withVisiblePaths(access, state, identities, filter);
     }
 
     @Override

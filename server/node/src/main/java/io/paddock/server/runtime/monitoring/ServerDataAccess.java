@@ -27,6 +27,8 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -184,25 +186,30 @@ final class ServerDataAccess implements DataAccess {
 
     @Override
     public ActivityView visibleTo(String scheme, byte[] credential, Sender sender, ActivityView activity) {
-        return visibleTo(access, state, identify(scheme, credential, sender).identities(), activity);
+        return withVisiblePaths(
+                access, state, identify(scheme, credential, sender).identities(), activity::withPaths);
     }
 
-    /** Does not consult the access policy, which has already let the caller list paths. Blocks until the replica thread has responded. */
-    static ActivityView visibleTo(Access access, ServerState state, List<AuthId> identities, ActivityView activity) {
+    /**
+     * Gives the filter a function that {@linkplain VisiblePaths#shorten shortens} paths for this caller. Does not consult the access policy,
+     * which has already let the caller list paths. Blocks until the replica thread has responded.
+     */
+    static <T> T withVisiblePaths(
+            Access access, ServerState state, List<AuthId> identities, Function<UnaryOperator<Path>, T> filter) {
         if (Identities.isSuper(identities)) {
-            return activity;
+            return filter.apply(path -> path);
         }
         return state.replica(replica -> {
             if (!replica.hasEnsembleTree()) {
-                return activity.withPaths(path -> Path.ROOT);
+                return filter.apply(path -> Path.ROOT);
             }
             Tree tree = replica.tree();
             List<Acl> root = tree.acl(tree.find(Path.ROOT));
             if (hasAllPermissions(access, root, identities) && !hasAllPermissions(access, root, List.of())) {
-                return activity;
+                return filter.apply(path -> path);
             }
             VisiblePaths visible = new VisiblePaths(tree, acl -> access.rules().allows(acl, Acl.READ, identities));
-            return activity.withPaths(visible::shorten);
+            return filter.apply(visible::shorten);
         });
     }
 

@@ -14,7 +14,7 @@ const SLOW_COLUMNS = [
   { title: 'Time', key: one => one.time, cell: one => `${ago(one.time)} ago` },
   { title: 'Latency', key: one => one.ms, cell: one => milliseconds(one.ms) },
   { title: 'Operation', text: true, key: one => one.operation, cell: one => one.operation.toLowerCase().replace(/_/g, ' ') },
-  { title: 'Path', text: true, key: one => one.path ?? '', cell: one => one.path !== null && pathLink(one.path) },
+  { title: 'Path', text: true, key: one => one.path ?? '', cell: one => one.path !== null && el('span', {}, one.below_path ? 'below ' : '', pathLink(one.path)) },
   { title: 'Client', text: true, key: one => one.address, cell: one => one.address },
   { title: 'Server', text: true, key: one => one.server, cell: one => String(one.server) },
 ];

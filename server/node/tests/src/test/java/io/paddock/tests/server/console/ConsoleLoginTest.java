@@ -86,6 +86,34 @@ class ConsoleLoginTest {
     }
 
     @Test
+    void activityAndSessionsHideTheNamesBelowAProtectedZnode() throws Exception {
+        try (ConsoleServer server = new ConsoleServer();
+                Client client = Client.open(server.connectString());
+                Page visitor = new Page(server.url());
+                Page owner = new Page(server.url())) {
+            List<Acl> own = AccessList.empty().digest("app", "pw", Acl.ALL).toList();
+            client.blocking().addAuth("digest", "app:pw");
+            client.blocking().create(NewNode.persistent("/app").acl(own));
+            client.blocking().create(NewNode.ephemeral("/app/token"));
+            client.blocking().create(NewNode.ephemeral("/public"));
+            for (int i = 0; i < 500; i++) {
+                client.blocking().exists("/app/token");
+            }
+            String id = "0x"
+                    + Long.toHexString(
+                            client.blocking().exists("/public").orElseThrow().ephemeralOwner());
+            owner.change("login", "app:pw");
+
+            assertThat(owner.ask("activity").toString()).contains("/app/token");
+            assertThat(visitor.ask("activity").toString()).contains("/app").doesNotContain("token");
+            assertThat(Page.texts(owner.ask("session", "id", id).get("ephemerals")))
+                    .containsExactlyInAnyOrder("/app/token", "/public");
+            assertThat(Page.texts(visitor.ask("session", "id", id).get("ephemerals")))
+                    .containsExactly("/public");
+        }
+    }
+
+    @Test
     void disablingTheSnapshotCommandDisablesHistoryAndIdentities() throws Exception {
         try (ConsoleServer server = new ConsoleServer("admin.snapshot.enabled=false", SuperUser.LINE);
                 Page page = new Page(server.url())) {
