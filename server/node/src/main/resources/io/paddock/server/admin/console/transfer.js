@@ -210,7 +210,7 @@ async function runImport(exported, root, overwrite, progress, signal) {
   const counters = [...warnings, ...tooLow];
   const ephemerals = all.length - persistent.length;
   return [
-    mayRepeat && el('p', { className: 'problem' }, 'The import is incomplete: sequence numbers or versions can repeat.'),
+    mayRepeat && el('p', { className: 'problem' }, 'The import is incomplete: some sequence counters or versions stay too low.'),
     el('p', {}, summary(), ephemerals > 0 && ` Skipped ${counted(ephemerals, 'ephemeral znode', 'ephemeral znodes')}.`),
     gapWarning(exported.gapAfter, root),
     counts.refused > 0 && el('p', { className: 'problem' }, `Not imported: ${znodes(counts.refused)}.`),

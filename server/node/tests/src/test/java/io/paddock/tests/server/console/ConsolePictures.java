@@ -2,6 +2,7 @@ package io.paddock.tests.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -48,6 +49,8 @@ class ConsolePictures {
         ConsoleEnsemble ensemble = new ConsoleEnsemble(directory, 0, (server, id) -> {});
         RawClient client = RawClient.session(ensemble.clientPort(1));
         fill(client);
+        // Makes the browser an operator, so that the pictures show the clients' identities.
+        client.ok(Op.SET_ACL, Requests.setAcl("/", List.of(new AclEntry(AclEntry.ALL, "ip", "127.0.0.1")), -1));
         Thread traffic = new Thread(() -> ask(client), "traffic");
         traffic.start();
         browser = new Browser(directory.resolve("profile"));

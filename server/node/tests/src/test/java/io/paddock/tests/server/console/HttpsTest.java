@@ -242,7 +242,7 @@ class HttpsTest {
             browser.click("button", "New child");
             browser.fill("dialog [name=name]", "mine");
             browser.fill("dialog [name=acl]", "auth::cdrwa");
-            browser.press("Enter");
+            browser.click("dialog button", "Create");
             browser.sees("document.querySelector('.node').innerText", "x509:CN=ann");
             assertThat(browser.complaints()).isEmpty();
 

@@ -135,7 +135,8 @@ class ImportCasesTest {
             {"path":"/a",ACL}
             """;
 
-    private static final String INCOMPLETE = "The import is incomplete: sequence numbers or versions can repeat";
+    private static final String INCOMPLETE =
+            "The import is incomplete: some sequence counters or versions stay too low";
     private static final List<String> INCOMPLETE_CASES = List.of("gap", "no-admin", "far-name");
 
     private record Case(String name, String says, String leaves, String content) {
@@ -247,11 +248,11 @@ class ImportCasesTest {
 
         for (String output : List.of(shell, console)) {
             assertThat(output).contains(one.says());
-            assertThat(output.replace(INCOMPLETE, "").contains("can repeat"))
+            assertThat(output.contains("can repeat"))
                     .as(output)
                     .isEqualTo(one.says().contains("can repeat"));
+            assertThat(output.contains(INCOMPLETE)).as(output).isEqualTo(INCOMPLETE_CASES.contains(one.name()));
         }
-        assertThat(console.contains(INCOMPLETE)).as(console).isEqualTo(INCOMPLETE_CASES.contains(one.name()));
         assertThat(changes(ofShell, one)).as("after the shell").isEqualTo(one.leaves());
         assertThat(changes(ofConsole, one)).as("after the console").isEqualTo(one.leaves());
     }

@@ -164,7 +164,7 @@ class MemberQueriesTest {
     }
 
     @Test
-    void historyAndIdentitiesNeedAllPermissionsOnTheRoot() throws Exception {
+    void theWholeHistoryAndIdentitiesNeedAllPermissionsOnTheRoot() throws Exception {
         Map<String, String> codes = Map.of(
                 "stranger:any",
                 "PRIVILEGED",
@@ -177,7 +177,14 @@ class MemberQueriesTest {
         for (Map.Entry<String, String> user : codes.entrySet()) {
             try (Page page = new Page(ensemble.url(2))) {
                 page.change("login", user.getKey());
-                for (String question : List.of("clients", "story", "history", "deletes")) {
+                for (String question : List.of("history", "deletes")) {
+                    assertThat(page.ask(question, "path", "/")
+                                    .path("restricted")
+                                    .asBoolean())
+                            .as("%s for %s", question, user.getKey())
+                            .isEqualTo(!user.getValue().isEmpty());
+                }
+                for (String question : List.of("clients", "story")) {
                     assertThat((question.equals("story")
                                             ? page.ask(question, "id", page.session())
                                             : page.ask(question, "path", "/"))
