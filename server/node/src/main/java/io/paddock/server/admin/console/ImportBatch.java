@@ -37,7 +37,7 @@ final class ImportBatch {
 
     /**
      * The result for one znode. The outcome is "created", "replaced", "same" or "refused". Unless the znode was refused, the reason is
-     * empty or a warning.
+     * empty, or says that the znode has lost its TTL.
      */
     private record Result(String outcome, String reason) {
 

@@ -173,7 +173,7 @@ async function runImport(exported, root, overwrite, progress, signal) {
   const counts = { created: 0, replaced: 0, same: 0, refused: 0 };
   const summary = () => `Created ${count(counts.created)}, replaced ${count(counts.replaced)}, unchanged ${count(counts.same)}.`;
   const problems = [];
-  const warnings = [];
+  const lostTtls = [];
   const refused = new Set();
   const { bodyBytesMax } = await ask('limits');
   let done = 0;
@@ -187,7 +187,7 @@ async function runImport(exported, root, overwrite, progress, signal) {
       if (outcome === 'refused') {
         refused.add(paths[index]);
       } else if (reason) {
-        warnings.push([paths[index], reason]);
+        lostTtls.push([paths[index], reason]);
       }
       if (outcome === 'refused' && problems.length < PROBLEMS_SHOWN) {
         problems.push([paths[index], reason]);
@@ -207,10 +207,11 @@ async function runImport(exported, root, overwrite, progress, signal) {
   const advance = counterAdvancer(progress, signal);
   const tooLow = [...await advancePastNames(persistent, root, advance), ...await advanceNotRaised(notRaised, advance)];
   const mayRepeat = exported.gapAfter !== null || tooLow.some(([, , isNoSequence]) => !isNoSequence);
-  const counters = [...warnings, ...tooLow];
+  const counters = [...lostTtls, ...tooLow];
   const ephemerals = all.length - persistent.length;
   return [
     mayRepeat && el('p', { className: 'problem' }, 'The import is incomplete: some sequence counters or versions stay too low.'),
+    lostTtls.length > 0 && el('p', { className: 'problem' }, 'The import is incomplete: some znodes have lost their TTL and never expire.'),
     el('p', {}, summary(), ephemerals > 0 && ` Skipped ${counted(ephemerals, 'ephemeral znode', 'ephemeral znodes')}.`),
     gapWarning(exported.gapAfter, root),
     counts.refused > 0 && el('p', { className: 'problem' }, `Not imported: ${znodes(counts.refused)}.`),

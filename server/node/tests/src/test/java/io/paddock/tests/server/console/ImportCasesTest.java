@@ -78,6 +78,12 @@ class ImportCasesTest {
             HEAD}
             {"path":"/","dataVersion":4,"nextSequence":30,NO_ADMIN}
 
+            ttl
+            says The import is incomplete: some znodes have lost their TTL and never expire
+            leaves /app=,0,0
+            HEAD}
+            {"path":"/","ttlMs":9000000,ACL}
+
             sequential-names
             says Created 2, replaced 0
             leaves /app=,0,8 /app/n-0000000007=,0,0
@@ -211,7 +217,7 @@ class ImportCasesTest {
     }
 
     private static ConsoleServer prepared() throws InterruptedException {
-        ConsoleServer server = new ConsoleServer();
+        ConsoleServer server = new ConsoleServer("extendedTypesEnabled=false");
         try (Client client = Client.open(server.connectString())) {
             client.blocking().create(NewNode.persistent("/markers"));
             for (Case one : cases()) {
