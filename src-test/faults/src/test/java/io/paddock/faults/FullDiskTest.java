@@ -123,7 +123,7 @@ class FullDiskTest {
                 workload.awaitAcknowledged(200);
                 assertThat(FileTree.names(disk.directory().resolve("data/version-2")))
                         .filteredOn(name -> !name.startsWith("unfinished-"))
-                        .containsExactlyInAnyOrder("snapshot.0", "paddock.lock");
+                        .containsExactlyInAnyOrder("snapshot.0", "paddock.lock", "paddock.reached");
                 // Count first: three snapshots fill the disk again, and autopurge keeps all three.
                 int taken = server.log().split("Snapshot taken").length;
                 disk.clear();

@@ -11,13 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The files outside {@code version-2} that a start reads. The list follows the configuration file, because a reconfiguration or an operator
  * can change that file while the server runs.
  *
  * @param configFile null if the server has none
- * @param fixed the files that the configuration file does not name: {@code myid}, and those that system properties name
+ * @param fixed the files that the configuration file does not name, such as {@code myid} and those that system properties name
  */
 public record StartFiles(Path configFile, List<Path> fixed) {
 
@@ -34,10 +35,13 @@ public record StartFiles(Path configFile, List<Path> fixed) {
     public static StartFiles of(Settings settings, Path idFile) {
         List<Path> fixed = named(
                 settings.copy(), at -> settings.path() == null || !at.source().equals(settings.file()));
-        if (idFile != null) {
-            fixed.add(idFile);
-        }
-        return new StartFiles(settings.path(), List.copyOf(fixed));
+        StartFiles files = new StartFiles(settings.path(), List.copyOf(fixed));
+        return idFile == null ? files : files.with(idFile);
+    }
+
+    public StartFiles with(Path file) {
+        return new StartFiles(
+                configFile, Stream.concat(fixed.stream(), Stream.of(file)).toList());
     }
 
     /** Reads the configuration file again, and returns the files that a start would read now. */

@@ -94,7 +94,7 @@ public final class Database {
         this.directories =
                 DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
         this.metrics = metrics;
-        this.startFiles = new StartFileWatch(config.files());
+        this.startFiles = new StartFileWatch(config);
         this.retention = new Retention(disk, directories.snapshots(), directories.logs());
         long initLimitMs = config.ensemble() == null
                 ? 0

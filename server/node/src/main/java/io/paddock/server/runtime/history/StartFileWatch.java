@@ -1,7 +1,9 @@
 package io.paddock.server.runtime.history;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.parse.StartFiles;
+import io.paddock.server.runtime.settings.GeneratedSecret;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -36,8 +38,10 @@ final class StartFileWatch {
 
     private volatile List<Path> missing = List.of();
 
-    StartFileWatch(StartFiles files) {
-        this.files = files;
+    StartFileWatch(ServerConfig config) {
+        this.files = GeneratedSecret.issuesFromFile(config)
+                ? config.files().with(GeneratedSecret.file(config.storage().dataDir()))
+                : config.files();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The task does not throw, and stops with the thread.

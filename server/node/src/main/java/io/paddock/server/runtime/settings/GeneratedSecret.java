@@ -118,7 +118,8 @@ public final class GeneratedSecret {
         }
     }
 
-    private static boolean issuesFromFile(ServerConfig config) {
+    /** Whether the server derives new passwords from the generated secret, if that file exists. */
+    public static boolean issuesFromFile(ServerConfig config) {
         return config.ensemble() == null && config.access().sessionSecretFile() == null;
     }
 

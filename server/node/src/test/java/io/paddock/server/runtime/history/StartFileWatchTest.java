@@ -35,9 +35,13 @@ class StartFileWatchTest {
         Properties properties = new Properties();
         properties.setProperty(
                 "zookeeper.accessPolicyFile", folder.resolve("policy").toString());
+        startWatch(properties);
+    }
+
+    private void startWatch(Properties properties) {
         ConfigResult result = ServerConfigReader.read(folder.resolve("zoo.cfg"), properties);
         assertThat(result).as("%s", result.problems()).isInstanceOf(ConfigResult.Accepted.class);
-        watch = new StartFileWatch(((ConfigResult.Accepted) result).config().files());
+        watch = new StartFileWatch(((ConfigResult.Accepted) result).config());
         watch.check();
     }
 
@@ -69,6 +73,22 @@ class StartFileWatchTest {
                 .startsWith("Put that file back");
 
         Files.move(moved, folder.resolve(name));
+        watch.check();
+        assertThat(watch.firstMissing()).isNull();
+    }
+
+    @Test
+    void aStandaloneServerNeedsItsGeneratedSecretButNoId() throws IOException {
+        Files.writeString(folder.resolve("zoo.cfg"), "clientPort=0\n" + line("dataDir", ""));
+        Path secret = Files.createFile(folder.resolve("paddock.session-secret"));
+        startWatch(new Properties());
+        Files.delete(folder.resolve("myid"));
+        Files.delete(secret);
+        watch.check();
+        watch.check();
+        assertThat(watch.firstMissing()).isEqualTo("paddock.session-secret");
+
+        Files.createFile(secret);
         watch.check();
         assertThat(watch.firstMissing()).isNull();
     }

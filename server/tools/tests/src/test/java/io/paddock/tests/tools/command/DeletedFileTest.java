@@ -1,5 +1,6 @@
 package io.paddock.tests.tools.command;
 
+import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
@@ -96,6 +97,11 @@ class DeletedFileTest {
             assertThat(server.startAndAwaitExit()).isEqualTo(3);
             assertThat(server.log()).contains("log.1 is missing");
             accepted = server.log().replaceAll("(?s).*paddock.acceptDataLoss=(\\S+).*", "$1");
+            String config = folder.resolve("zoo.cfg").toString();
+            assertThat(InProcess.merged(Map.of(), "doctor", config).out())
+                    .contains("BLOCKER [data]", "paddock.acceptDataLoss=" + accepted);
+            assertThat(InProcess.merged(Map.of(), "inspect", config).out())
+                    .contains("paddock.acceptDataLoss=" + accepted);
         }
         try (ServerProcess server =
                 setup.config("paddock.acceptDataLoss", accepted).start()) {
@@ -104,6 +110,23 @@ class DeletedFileTest {
             Files.move(folder.resolve("logs/version-2"), folder.resolve("removed-again"));
 
             assertThat(server.startAndAwaitExit()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void aVoterReportsItsDeletedIdFileUntilThatFileIsBack() throws Exception {
+        try (ServerProcess server =
+                ServerSetup.of(Installation.paddock(), folder).soleVoter().start()) {
+            Path moved = Files.move(folder.resolve("data/myid"), folder.resolve("moved"));
+            server.awaitLog(LIMIT, "Another program has deleted", "myid");
+            eventually(
+                    LIMIT,
+                    () -> assertThat(run("status", server))
+                            .contains("because myid was deleted. Put that file back")
+                            .doesNotContain("HEALTHY"));
+
+            Files.move(moved, folder.resolve("data/myid"));
+            eventually(LIMIT, () -> assertThat(run("status", server)).contains("HEALTHY"));
         }
     }
 
