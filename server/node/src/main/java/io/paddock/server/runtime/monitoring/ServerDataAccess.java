@@ -186,8 +186,15 @@ final class ServerDataAccess implements DataAccess {
 
     @Override
     public ActivityView visibleTo(String scheme, byte[] credential, Sender sender, ActivityView activity) {
-        return withVisiblePaths(
-                access, state, identify(scheme, credential, sender).identities(), activity::withPaths);
+        List<AuthId> identities = identify(scheme, credential, sender).identities();
+        if (sender.isConsole()) { // The address and the certificate are those of a server that asks for a visitor.
+            identities = !identities.isEmpty() && "digest".equals(scheme)
+                    ? access.authenticator()
+                            .authenticate(scheme, credential, List.of())
+                            .identities()
+                    : List.of();
+        }
+        return withVisiblePaths(access, state, identities, activity::withPaths);
     }
 
     /**

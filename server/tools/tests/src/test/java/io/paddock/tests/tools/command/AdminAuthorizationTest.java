@@ -174,6 +174,11 @@ class AdminAuthorizationTest {
                 .as("another server's console, on behalf of a visitor")
                 .contains("with_descendants")
                 .doesNotContain("/secret");
+        assertThat(Http.get(url("activity"), "Authorization", "ip", "x-paddock-console", "server")
+                        .body())
+                .as("another server's console, on behalf of a visitor")
+                .contains("with_descendants")
+                .doesNotContain("/secret");
         assertThat(http("activity", ANN)).doesNotContain("/open", "/secret");
     }
 
