@@ -88,8 +88,8 @@ final class TreeReader {
     }
 
     /**
-     * Reads a batch, and splits it if it may be too large. Its znodes may have grown since their stats were read. Earlier releases of the
-     * server then close the connection, which looks like any other connection loss.
+     * Reads a batch, and splits it if it may be too large. Its znodes may have grown since their stats were read. The connection may
+     * then close, which looks like any other connection loss.
      */
     private CompletableFuture<Result> readBatch(List<Read> reads) {
         ReadBatch batch = new ReadBatch();

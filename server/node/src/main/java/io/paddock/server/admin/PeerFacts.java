@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
  * The last lines of the response to {@code peer}, a Paddock four-letter command in which a server describes itself. The web console and the
  * tools read these lines from other servers.
  *
- * @param release see {@link Version#paddock}; null for a release that does not report it
- * @param admin null if the server has no AdminServer, or does not report it
+ * @param release see {@link Version#paddock}; null if the server has not responded to {@code peer}
+ * @param admin null if the server has no AdminServer
  * @param adminRequests null if the client port does not accept AdminServer commands ({@link AdminRequest})
  * @param requests the number of requests completed since startup; -1 if it is not reported
  * @param micros the sum of the latencies of these requests, in microseconds
@@ -85,7 +85,7 @@ public record PeerFacts(
                 : "Put that file back before a restart. The server's log has its path.";
     }
 
-    /** Formats the lines. The line that reports a drained server must be last, because the scripts of earlier releases expect it there. */
+    /** Formats the lines. */
     String text() {
         StringBuilder text = new StringBuilder("Release: " + release + "\n");
         if (admin != null) {

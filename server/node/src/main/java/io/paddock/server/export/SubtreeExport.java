@@ -11,7 +11,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -20,8 +19,6 @@ import java.util.Map;
  * znode, parents first. An instance is used once.
  */
 public final class SubtreeExport implements TreeCapture.NodeVisitor {
-
-    private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private final byte[] root;
     private final Map<Long, List<Acl>> acls;
@@ -47,7 +44,7 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
     /** Like {@link #writeFile(Tree, Path, OutputStream)}, for a tree that was rebuilt from a history with a possible gap; see {@link #write}. */
     public static int writeFile(Tree tree, Path path, long gapAfterZxid, OutputStream out) throws IOException {
         try (OutputStream buffered = new BufferedOutputStream(out)) {
-            return write(tree, path, gapAfterZxid, line -> buffered.write(encode(line)));
+            return write(tree, path, gapAfterZxid, line -> buffered.write(line.getBytes(StandardCharsets.UTF_8)));
         }
     }
 
@@ -95,23 +92,6 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /**
-     * Encodes a line as UTF-8. Unlike the shell, this method escapes characters outside the Basic Multilingual Plane. Earlier releases did
-     * so too, and scripts may compare new files with old files.
-     */
-    private static byte[] encode(String line) {
-        StringBuilder escaped = new StringBuilder(line.length());
-        for (int i = 0; i < line.length(); i++) {
-            char c = line.charAt(i);
-            if (Character.isSurrogate(c)) {
-                escaped.append("\\u").append(HEX.toHexDigits(c));
-            } else {
-                escaped.append(c);
-            }
-        }
-        return escaped.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     private boolean isBelowRoot(byte[] path, int length) {

@@ -23,7 +23,7 @@ class PeerFactsTest {
     }
 
     @Test
-    void anEarlierReleaseReportsNone() {
+    void aResponseWithoutTheseLinesHasNoFacts() {
         assertThat(PeerFacts.parse("Epoch: 7\nLeader: 2\nBehind: 0 transactions\n"))
                 .isEqualTo(new PeerFacts(null, null, null, -1, 0, false));
     }

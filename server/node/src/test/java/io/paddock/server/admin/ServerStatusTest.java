@@ -43,9 +43,6 @@ class ServerStatusTest {
         assertThat(space.disk().limitBytes()).isEqualTo(100_000);
         assertThat(space.disk().isLow()).isTrue();
         assertThat(space.shortage().involvesDisk()).isTrue();
-        assertThat(StatusParser.used(USED.replaceFirst("Bytes.*\n", "")).tree().bytes())
-                .as("an earlier release")
-                .isNull();
     }
 
     @Test

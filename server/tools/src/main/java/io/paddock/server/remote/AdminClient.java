@@ -204,9 +204,7 @@ public record AdminClient(
         throw switch (status) {
             case 401, 403 ->
                 new AdminRoute.Refused(withAdvice(Objects.toString(error, "HTTP status " + status), response.advice()));
-            case 404 ->
-                new AdminRoute.Unusable(
-                        unknown + ". Check the URL. The server may run ZooKeeper or an earlier release.", null);
+            case 404 -> new AdminRoute.Unusable(unknown + ". Check the URL. The server may run ZooKeeper.", null);
             // A command may be disabled on only one route.
             case 421, 503 -> new AdminRoute.Unusable(Objects.toString(error, unknown), null);
             default -> new IOException(Objects.toString(error, unknown));

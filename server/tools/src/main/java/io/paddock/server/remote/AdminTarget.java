@@ -88,7 +88,7 @@ record AdminTarget(Member member, LocalConfig local) {
     /**
      * Throws unless the intended server was reached.
      *
-     * @param reached the response to {@code configuration}, a command that every release has; it is an error response if there is no
+     * @param reached the response to {@code configuration}, a command that ZooKeeper has too; it is an error response if there is no
      *     quorum
      */
     void check(Map<String, Object> reached) throws IOException {

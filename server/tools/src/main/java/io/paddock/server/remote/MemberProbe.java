@@ -71,27 +71,12 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
 
     private Reply queryDetails(Status status) throws IOException {
         Server address = status.server();
-        String peer = status.report().isPaddock() ? queryPeer(address) : "";
+        String peer = status.report().isPaddock() ? probe.ask(address, "peer") : "";
         PeerReport report = StatusParser.peer(peer);
         if (status.isServing() && status.mode() != Mode.STANDALONE && report.id() == Member.UNKNOWN_ID) {
             report = StatusParser.peer(peer + probe.askIfAllowed(address, "conf"));
         }
         return new Reply(new Member(report.id(), address, status.withPeer(report), null), report.members());
-    }
-
-    /**
-     * Returns an empty string if the command is not allowed or the connection closes, as it may with an earlier release. Any other failure
-     * is thrown, because the missing response could hide a problem.
-     */
-    private String queryPeer(Server address) throws IOException {
-        try {
-            return probe.ask(address, "peer");
-        } catch (IOException e) {
-            if (e instanceof Probe.NotAllowed || Outcome.of(e) == Outcome.CLOSED) {
-                return "";
-            }
-            throw e;
-        }
     }
 
     /** Queries an AdminServer. Prefers the details from its client port, but that port may be unreachable or require TLS. */

@@ -86,7 +86,7 @@ public record Members(List<Member> list, Ensemble ensemble, ClientSettings setti
         if (facts.admin() == null) {
             throw new IOException("The AdminServer of " + member.name()
                     + (facts.release() == null
-                            ? " is unknown, because the server runs ZooKeeper or an earlier release."
+                            ? " is unknown, because the server runs ZooKeeper."
                             : " is not running. Check admin.enableServer and the server's log."));
         }
         String host = member.address().host();

@@ -39,7 +39,7 @@ final class ImportedNumbers {
     private static final int TARGETS_MAX = 10_000;
     private static final int ATTEMPTS = 5;
     private static final int SEQUENCE_PERMISSIONS = Acl.CREATE | Acl.DELETE;
-    private static final String UNSUPPORTED = "the server or its leader runs ZooKeeper or an earlier release";
+    private static final String UNSUPPORTED = "the server or its leader runs ZooKeeper";
 
     /** A znode's target sequence counter and data version. Only a dry run uses {@code current} and {@code permissions}. */
     private record Target(Numbers wanted, Numbers current, int permissions) {}

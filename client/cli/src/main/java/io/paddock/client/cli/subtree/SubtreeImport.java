@@ -33,7 +33,6 @@ public record SubtreeImport(
      * The result of an import. Each znode of the export is counted in exactly one of the first five components.
      *
      * @param numberWarnings the number of warnings about sequence counters and data versions that may remain too low
-     * @param lacksNumbers true if the export lacks the sequence counter and data version of at least one znode
      * @param lostTtls true if a TTL znode was created as a persistent one
      * @param numberNotes messages for the user about the raised data versions and the advanced sequence counters
      * @param replaceable true if overwriting would let at least one refused znode be imported
@@ -46,7 +45,7 @@ public record SubtreeImport(
             long ephemerals,
             long refused,
             long numberWarnings,
-            boolean lacksNumbers,
+
             boolean lostTtls,
             long raisedVersions,
             long counterSteps,
@@ -71,7 +70,6 @@ public record SubtreeImport(
                     counts.ephemerals,
                     counts.failures,
                     counts.numberWarnings,
-                    counts.lacksNumbers,
                     counts.lostTtls,
                     counts.raisedVersions,
                     counts.counterSteps,

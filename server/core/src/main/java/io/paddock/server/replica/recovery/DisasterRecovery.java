@@ -340,7 +340,7 @@ public final class DisasterRecovery implements HistoryGuard {
     public String objectionToLearner(LearnerInfo learner, long acceptedEpoch) {
         if (acceptedEpoch > 0 && acceptedEpoch < state.recoveredEpoch() && learner.applied() != -1) {
             return "server " + learner.sid() + " has data from before the recovery in epoch " + state.recoveredEpoch()
-                    + ". If it runs ZooKeeper or an earlier release, upgrade it or empty its data directory";
+                    + ". If it runs ZooKeeper, switch it to Paddock or empty its data directory";
         }
         return null;
     }

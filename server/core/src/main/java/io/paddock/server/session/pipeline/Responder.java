@@ -252,7 +252,7 @@ public final class Responder {
     }
 
     /**
-     * Returns the error for a response that is too large. Paddock's TreeCache, including that of earlier releases, splits its multiRead
+     * Returns the error for a response that is too large. Paddock's TreeCache splits its multiRead
      * after MarshallingError. ClickHouse would repeat the same request after that error.
      */
     private static ErrorCode tooLarge(ClientRequest read) {

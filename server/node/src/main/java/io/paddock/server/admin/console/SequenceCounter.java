@@ -83,7 +83,7 @@ final class SequenceCounter {
         if (refusal.isSessionClosed()) {
             throw refusal;
         } else if (refusal.is(ErrorCode.UNIMPLEMENTED)) {
-            return "The leader runs ZooKeeper or an earlier release.";
+            return "The leader runs ZooKeeper.";
         }
         return refusal.is(ErrorCode.NO_NODE)
                 ? ""

@@ -140,12 +140,12 @@ final class ServerFields {
     }
 
     /**
-     * Returns a server's request totals. ZooKeeper and earlier Paddock releases report only packet counts and the mean latency since
+     * Returns a server's request totals. ZooKeeper reports only packet counts and the mean latency since
      * startup, which does not give the current latency.
      */
     private static Map<String, Object> totals(MemberStatus status) {
         PeerFacts facts = status.facts();
-        if (facts == null || facts.release() == null) {
+        if (facts == null) {
             return Map.of("time", status.atMs(), "requests", status.received());
         }
         return facts.requests() < 0

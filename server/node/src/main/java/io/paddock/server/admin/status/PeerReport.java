@@ -13,7 +13,7 @@ import io.paddock.server.zab.history.HistoryReport;
  *
  * @param members null if the server has not listed them
  * @param view null unless this is a Paddock server with a quorum; only the leader reports the number of voters
- * @param history null for a standalone server, ZooKeeper, and Paddock up to 1.0.0
+ * @param history null for a standalone server and for ZooKeeper
  * @param hearsSecondEnsemble true if this server has recently detected a second ensemble. That means that some members have different data
  *     and report a quorum of their own.
  * @param commandPath the AdminServer's {@code admin.commandURL}, or null for the default

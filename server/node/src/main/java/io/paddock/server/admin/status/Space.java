@@ -25,7 +25,7 @@ public record Space(List<Resource> resources, String restriction, Shortage short
 
     /**
      * One resource in the response to the four-letter command {@code used}. The size is a text such as {@code 1.5 MB}. The percentage and
-     * the limit are null if there is no limit. Any number is null if the server's release does not report it.
+     * the limit are null if there is no limit. Any number is null if the server does not report it.
      */
     public record Resource(
             Kind kind, String line, String size, Long percent, Long bytes, Long limitBytes, boolean isLow) {

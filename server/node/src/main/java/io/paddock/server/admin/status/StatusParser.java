@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Parses the responses to status commands, from ZooKeeper since 3.4 and from every Paddock release. The four-letter commands {@code peer}
+ * Parses the responses to status commands, from ZooKeeper since 3.4 and from Paddock. The four-letter commands {@code peer}
  * and {@code used} exist only in Paddock. The parser ignores unknown text, and never throws. Thread-safe.
  */
 public final class StatusParser {
@@ -45,9 +45,6 @@ public final class StatusParser {
 
     private static final Pattern VERSION = Pattern.compile("\\d{1,4}\\.\\d{1,4}\\.\\d{1,4}");
 
-    /** Paddock up to 1.1.0 can advise the operator to initialize a server again, even if that server holds the only copy of some writes. */
-    private static final Pattern UNSAFE_ADVICE = Pattern.compile(" \\(zkServer-initialize\\.sh --force [^)]*\\)");
-
     private StatusParser() {}
 
     /** Parses the response to {@code srvr}. The result is not {@linkplain ServerStatus#isRunning running} if the text is not such a response. */
@@ -58,7 +55,7 @@ public final class StatusParser {
         return new ServerStatus(
                 isWaiting || mode != Mode.NOT_SERVING,
                 mode,
-                withoutUnsafeAdvice(reason),
+                reason,
                 text.contains(Version.revision()) || !reason.isEmpty(),
                 version(find("Zookeeper version: (.*)", text)),
                 zxid("Zxid: ", text),
@@ -124,11 +121,6 @@ public final class StatusParser {
                 List.copyOf(resources), restriction, restriction == null ? null : shortage(restriction, resources));
     }
 
-    /** Removes {@link #UNSAFE_ADVICE} from a server's text, before a command prints that text. */
-    public static String withoutUnsafeAdvice(String text) {
-        return UNSAFE_ADVICE.matcher(text).replaceAll("");
-    }
-
     /** Reads the members in {@code peer}, {@code conf} or a configuration. Returns null if the text lists none, or is malformed. */
     public static Ensemble membership(String text) {
         String lines =
@@ -145,13 +137,9 @@ public final class StatusParser {
         return response.contains("not in the whitelist");
     }
 
-    /** Whether this error of an AdminServer says that its release lacks the command. */
+    /** Whether this error of an AdminServer says that it lacks the command. */
     public static boolean lacksCommand(String error) {
         return String.valueOf(error).startsWith("Unknown command");
-    }
-
-    public static boolean lacksParameter(String error, String name) {
-        return String.valueOf(error).contains("Unknown parameter '" + name + "'");
     }
 
     /** Reads a whole number in the response to {@code mntr}. */
@@ -249,7 +237,7 @@ public final class StatusParser {
         };
     }
 
-    /** Looks up the cause by its sentence. If another release sends an unknown sentence, the cause is guessed from the size of the tree. */
+    /** Looks up the cause by its sentence. For an unknown sentence, the cause is guessed from the size of the tree. */
     private static Shortage shortage(String restriction, List<Resource> resources) {
         boolean isTreeLarge = resources.stream()
                 .anyMatch(each -> each.kind() == Space.Kind.TREE

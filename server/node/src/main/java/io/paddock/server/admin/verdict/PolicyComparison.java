@@ -30,7 +30,7 @@ public final class PolicyComparison {
                 }
             } else if (member.isServing() && member.clientAddress() != null) {
                 problems.add("No access policy restricts the clients of " + member.name()
-                        + ". It lacks accessPolicyFile, or runs ZooKeeper or an earlier release.");
+                        + ". It lacks accessPolicyFile, or runs ZooKeeper.");
             }
         }
         if (serversByPolicy.size() > 1) {

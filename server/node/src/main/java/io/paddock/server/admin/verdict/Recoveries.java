@@ -60,10 +60,10 @@ public record Recoveries(List<SurveyedServer> members) {
     }
 
     /** Returns the sentences that follow the summary while a recovery is in progress; otherwise an empty string. */
-    String nextStep(Ensemble ensemble) {
+    String nextStep() {
         List<SurveyedServer> recovering = inProgress();
         if (recovering.isEmpty()) {
-            return state() == null ? nextStepOfEarlierRelease(ensemble) : "";
+            return "";
         }
         SurveyedServer first = recovering.stream()
                 .filter(member -> member.report().mode() == Mode.LEADER)
@@ -116,18 +116,6 @@ public record Recoveries(List<SurveyedServer> members) {
         return history == null ? null : history.progress();
     }
 
-    /**
-     * Release 1.2.0 reports no recovery state. With that release, the only sign of an unfinished recovery is an ensemble with a single
-     * voter.
-     */
-    private String nextStepOfEarlierRelease(Ensemble ensemble) {
-        boolean isUnfinished = ensemble != null
-                && ensemble.voters().size() == 1
-                && ensemble.peers().size() > 1
-                && !serving(member -> servedBy(member).exists()).isEmpty();
-        return isUnfinished ? " To finish the recovery, see " + RETURN_SECTION + "." : "";
-    }
-
     /** Reports a later recovery whose servers are not serving. Such a recovery may be abandoned, or may only lack its quorum. */
     private String idleRecovery(List<SurveyedServer> serving, RecoveryId served) {
         // A server that reports no recovery may still have the recovered data.
@@ -146,7 +134,7 @@ public record Recoveries(List<SurveyedServer> members) {
     }
 
     /**
-     * Returns the recovery whose data the server serves. ZooKeeper and release 1.0.0 report no recovery, so for such a server it is
+     * Returns the recovery whose data the server serves. ZooKeeper reports no recovery, so for such a server it is
      * inferred from the epoch of its zxid.
      */
     private RecoveryId servedBy(SurveyedServer server) {

@@ -33,7 +33,7 @@ public record SecretComparison(List<? extends SurveyedServer> members) {
             if (!issuers.isEmpty()) {
                 problems.add("The session passwords of " + names(issuers) + " cannot be checked by " + member.name()
                         + (secret(member) == null
-                                ? ". It lacks sessionSecretFile, or runs ZooKeeper or an earlier release."
+                                ? ". It lacks sessionSecretFile, or runs ZooKeeper."
                                 : ". Its sessionSecretFile differs.")
                         + " Clients that move there can lose their sessions.");
             }
@@ -121,7 +121,7 @@ public record SecretComparison(List<? extends SurveyedServer> members) {
         if (secret(member) != null) {
             return secret(member).secrets();
         }
-        return isKnown(member) ? "no sessionSecretFile, or ZooKeeper or an earlier release" : "unknown";
+        return isKnown(member) ? "no sessionSecretFile, or ZooKeeper" : "unknown";
     }
 
     private static List<String> accepted(SurveyedServer member) {

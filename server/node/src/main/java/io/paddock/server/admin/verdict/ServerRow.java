@@ -23,8 +23,8 @@ public record ServerRow(SurveyedServer member, Role role, Long lag, boolean isSt
     }
 
     /**
-     * True if the server should have responded to the four-letter command {@code used}, but has not. Every Paddock release that reports its
-     * release number also reports its heap usage in that response.
+     * True if the server should have responded to the four-letter command {@code used}, but has not. A server that has responded to
+     * {@code peer} runs Paddock, and reports its heap usage in that response.
      */
     boolean lacksUsage() {
         return member.isServing()
@@ -52,7 +52,6 @@ public record ServerRow(SurveyedServer member, Role role, Long lag, boolean isSt
         return member.isServing() ? "ZooKeeper" : null;
     }
 
-    /** Earlier releases of Paddock report only the ZooKeeper version that they match. */
     public String release() {
         return "ZooKeeper".equals(product())
                 ? member.report().version()

@@ -68,7 +68,7 @@ public interface SurveyedServer {
         return version != null && !ZooKeeperVersion.parse(version).revealsMembers();
     }
 
-    /** Whether the responses prove that these are two different processes. Only Paddock 1.1.0 and later reports an instance name. */
+    /** Whether the responses prove that these are two different processes. Only Paddock reports an instance name. */
     default boolean isOtherProcessThan(SurveyedServer other) {
         if (instance() != null && other.instance() != null) {
             return !instance().equals(other.instance());

@@ -84,7 +84,7 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
             problems.add(0, "Every serving server is drained, so clients cannot connect.");
         }
         State state = full != null || refusesAll ? State.CRITICAL : problems.isEmpty() ? State.HEALTHY : State.DEGRADED;
-        return new Verdict(state, margin.tolerated(), margin.summary() + recoveries.nextStep(ensemble), problems);
+        return new Verdict(state, margin.tolerated(), margin.summary() + recoveries.nextStep(), problems);
     }
 
     private static String outage(List<ServerRow> rows, Ensemble ensemble) {

@@ -56,7 +56,7 @@ public final class ReplicaReports implements ReplicaListener {
     @Override
     public void unknownOwnerClosed(long id) {
         LOG.warn(
-                "Closing session 0x{}: it owns ephemeral znodes but is missing from the session table, as can happen with data from old releases",
+                "Closing session 0x{}: it owns ephemeral znodes but is missing from the session table, as can happen with data from old versions of ZooKeeper",
                 Long.toHexString(id));
     }
 

@@ -145,7 +145,7 @@ public final class SpaceLog {
             return "At the limit, writes that grow the tree fail with " + error + ".";
         }
         String reason = usage.enforced() == null
-                ? "The leader runs ZooKeeper or an earlier Paddock release, so nothing will be refused"
+                ? "The leader runs ZooKeeper, so nothing will be refused"
                 : "The leader does not enforce an observer's limit, so nothing will be refused at this limit";
         return reason + ", and this server can run out of memory.";
     }

@@ -108,9 +108,8 @@ public final class QuorumRecovery {
             throw new IOException("The ensemble still has a leader: " + name
                     + " is serving. Start this server instead, or stop that ensemble first.");
         } else if (report == null) {
-            throw new IOException(
-                    "Cannot compare the data with " + name
-                            + ", which is busy or runs ZooKeeper or an earlier release. Stop it, and compare with paddock inspect.");
+            throw new IOException("Cannot compare the data with " + name
+                    + ", which is busy or runs ZooKeeper. Stop it, and compare with paddock inspect.");
         } else if (isOfAnotherRecovery(report)) {
             throw new IOException(
                     "There is another recovery on " + name + ", in epoch " + report.recoveredEpoch()

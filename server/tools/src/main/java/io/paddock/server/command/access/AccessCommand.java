@@ -191,9 +191,8 @@ public final class AccessCommand implements Subcommand {
             throw new IOException("A server enforces its policy, so a draft would grant what it has refused."
                     + " To draft another application, add a line such as \"audit ip:10.0.0.5\" to the policy.");
         }
-        Response base = allResponses()
-                .max(Comparator.comparing(Response::isEnforced).thenComparing(Response::hasDetails))
-                .orElseThrow();
+        Response base =
+                allResponses().max(Comparator.comparing(Response::isEnforced)).orElseThrow();
         // If the policy is enforced, draft only the clients that its audit lines name. The servers still have the
         // requests that they observed earlier, including requests that the operator decided not to grant.
         List<Application> audited = applications.of(rows.stream()
@@ -203,8 +202,7 @@ public final class AccessCommand implements Subcommand {
         for (Response response : allResponses().toList()) {
             Duration time = response.observed();
             notes.add(response.server() + " has observed for " + time.toHours() + " h " + time.toMinutesPart() + " min "
-                    + time.toSecondsPart() + " s, since " + response.since() + "."
-                    + (response.hasDetails() ? "" : " Its release reports no znodes, starts or current grants."));
+                    + time.toSecondsPart() + " s, since " + response.since() + ".");
         }
         noteMissedStarts(Stream.concat(
                 audited.stream().flatMap(app -> app.clients().stream()),

@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * One server's response to the admin command {@code access}. Earlier Paddock releases do not send all fields; a missing list is treated as
- * empty.
- */
+/** One server's response to the admin command {@code access}. Some lists depend on the request, so a missing list is treated as empty. */
 record Response(String server, Map<String, Object> fields) {
     String text(String name) {
         return String.valueOf(fields.get(name));
@@ -28,18 +25,12 @@ record Response(String server, Map<String, Object> fields) {
         return text("mode").equals("enforce");
     }
 
-    /** Returns false for an earlier release, which reports neither grants nor znodes, nor which clients it has seen starting. */
-    boolean hasDetails() {
-        return fields.containsKey("znodes");
-    }
-
     Instant since() {
         return Instant.ofEpochMilli((Long) fields.get("since"));
     }
 
     Duration observed() {
-        return Duration.between(
-                since(), fields.get("now") instanceof Long now ? Instant.ofEpochMilli(now) : Instant.now());
+        return Duration.between(since(), Instant.ofEpochMilli((Long) fields.get("now")));
     }
 
     List<String> audited() {

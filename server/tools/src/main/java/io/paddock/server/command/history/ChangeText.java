@@ -1,6 +1,5 @@
 package io.paddock.server.command.history;
 
-import io.paddock.server.admin.history.TextDiff;
 import io.paddock.server.command.terminal.Terminal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -55,8 +54,8 @@ final class ChangeText {
         }
         if (change.get("excerpts") instanceof List<?> excerpts) {
             printLines(excerpts);
-        } else if (change.get("diff") instanceof List<?> diff) { // Release 1.0.0 sends no excerpts.
-            printLines(TextDiff.focus(diff.stream().map(String::valueOf).toList()));
+        } else if (change.get("diff") instanceof List<?> diff) { // The server omits excerpts that equal the diff.
+            printLines(diff);
         } else if (change.get("value") instanceof Map<?, ?> value && value.get("text") instanceof String text) {
             printLines(text.lines().map(line -> "+" + line).toList());
         }

@@ -107,16 +107,13 @@ public final class RestoreSubtreeCommand implements Subcommand {
             throw new IOException(e.getMessage() + ". " + advice, e);
         }
         // A backup cannot show which numbers were issued after its end.
-        boolean mayRepeat = counts.numberWarnings() > 0 || counts.lacksNumbers() || source instanceof BackupSource;
+        boolean mayRepeat = counts.numberWarnings() > 0 || source instanceof BackupSource;
         if (json) {
             terminal.json(Map.of("summary", fields(counts, zxid, mayRepeat)));
         } else {
             print(terminal, counts);
         }
-        if (counts.lacksNumbers()) {
-            terminal.warn("Every znode in " + target + " may repeat its sequence numbers and versions, because the"
-                    + " server runs an earlier release. Read its files with --dir.");
-        } else if (source instanceof BackupSource backup) {
+        if (source instanceof BackupSource backup) {
             terminal.warn("The backups end at zxid "
                     + Zxid.toHex(backup.backups().get(0).lastZxid())
                     + ". Sequence numbers and versions that were issued later in " + root

@@ -3,7 +3,6 @@ package io.paddock.server.command.history;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.http.JsonText;
-import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.remote.AdminClient;
 import io.paddock.server.remote.Messages;
 import java.io.IOException;
@@ -26,15 +25,6 @@ record ServerSource(AdminClient admin) implements Source {
             });
         } catch (AdminClient.NoRoute e) {
             throw withDirAdvice(e);
-        } catch (IOException e) {
-            // Release 1.0.0 reports an unsupported parameter only in the message text.
-            if (StatusParser.lacksParameter(e.getMessage(), "routine")) {
-                throw new IOException(
-                        admin.url() + " runs an earlier release, which cannot leave out routine changes."
-                                + " Read its files with --dir, or search one missing znode with --exact --op delete.",
-                        e);
-            }
-            throw e;
         }
         if (!(page.get("changes") instanceof List)) {
             throw new IOException(admin.url() + " is not an AdminServer: its response has no changes.");
@@ -67,7 +57,7 @@ record ServerSource(AdminClient admin) implements Source {
     private Map<String, Object> withoutError(Map<String, Object> fields) throws IOException {
         if (fields.get("error") != null) {
             throw new IOException(admin.url() + " responded: " + fields.get("error")
-                    + ". The server may run ZooKeeper or an earlier release. Read its files with --dir.");
+                    + ". The server may run ZooKeeper. Read its files with --dir.");
         }
         return fields;
     }

@@ -21,7 +21,7 @@ public record ScriptStatus(ServerStatus server, String srvr, String peer, String
 
     public static ScriptStatus ask(ConfigQuery config) {
         try {
-            String srvr = StatusParser.withoutUnsafeAdvice(send(config, "srvr").stripTrailing());
+            String srvr = send(config, "srvr").stripTrailing();
             ServerStatus status = StatusParser.srvr(srvr);
             boolean hasDetails = status.isServing() && status.isPaddock();
             String peer = hasDetails && status.mode() != Mode.STANDALONE ? sendOptional(config, "peer") : "";
@@ -42,7 +42,7 @@ public record ScriptStatus(ServerStatus server, String srvr, String peer, String
                 : FourLetterWord.ask(config.address(), port, command));
     }
 
-    /** Returns an empty string on failure. Earlier Paddock releases may not support the command, and then send nothing. */
+    /** Returns an empty string on failure. */
     private static String sendOptional(ConfigQuery config, String command) {
         try {
             return send(config, command);

@@ -84,8 +84,7 @@ public final class JournalQueries {
             return parser.apply(body);
         } catch (IllegalArgumentException refused) {
             boolean isUnknown = StatusParser.lacksCommand(refused.getMessage());
-            throw new IOException(
-                    isUnknown ? "The server runs ZooKeeper or an earlier release." : refused.getMessage(), refused);
+            throw new IOException(isUnknown ? "The server runs ZooKeeper." : refused.getMessage(), refused);
         }
     }
 }

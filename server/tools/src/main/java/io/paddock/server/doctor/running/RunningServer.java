@@ -79,18 +79,12 @@ record RunningServer(
         return status().isPaddock();
     }
 
-    /**
-     * Returns true if the server is drained, which means that it refuses sessions. Earlier Paddock releases report that only in
-     * {@code mntr}.
-     */
+    /** Returns true if the server is drained, which means that it refuses sessions. */
     boolean isDrained() {
-        return member.isDrained() || metric("server_drained") == 1;
+        return member.isDrained();
     }
 
-    /**
-     * Returns true if the server reports its heap and disk usage. False for ZooKeeper, and for earlier Paddock releases that have neither
-     * space limits nor paged child lists.
-     */
+    /** Returns true if the server reports its heap and disk usage, which ZooKeeper does not. */
     boolean reportsSpace() {
         return !space.resources().isEmpty();
     }

@@ -132,21 +132,11 @@ class StatusCommandTest {
 
     @Test
     void aServerThatFailsToReportItsSpaceIsNotHealthy() throws Exception {
-        second.responds("peer", member(2, 3) + "Release: 1.1.0\n");
+        second.responds("peer", member(2, 3) + "Release: 1.3.0\n");
         assertThat(status(first)).contains("DEGRADED", "Server 2 did not report its free space");
 
         second.responds("used", "Heap after GC: 20.0 MB of 100 MB (20%)\n");
         assertThat(status(first)).contains("HEALTHY");
-    }
-
-    @Test
-    void theAdviceOfAnEarlierReleaseToDeleteDataIsNotRepeated() throws Exception {
-        third.responds(
-                "srvr",
-                NOT_SERVING
-                        + "It cannot vote (zkServer-initialize.sh --force --myid=3 would let it vote, if there is nothing to lose); it waits\n");
-
-        assertThat(status(first)).contains("It cannot vote; it waits.").doesNotContain("--force");
     }
 
     @Test
@@ -209,15 +199,6 @@ class StatusCommandTest {
     }
 
     @Test
-    void aRecoveryWithOneVoterPointsToItsLastStep() throws Exception {
-        first.plays("leader", 12, member(1, 1) + history(12, 10));
-        second.plays("observer", 12, member(2, 1) + history(12, 10));
-        third.plays("observer", 12, member(3, 1) + history(12, 10));
-
-        assertThat(status(first)).contains("HEALTHY", "Return to the usual voters");
-    }
-
-    @Test
     void aRecoveryShowsUntilItHasEndedOnEveryServer() throws Exception {
         String unknown = history(12, 10) + "Recovery state: in progress\n";
         String ended = history(12, 10) + "Recovery state: ended\n";
@@ -227,7 +208,11 @@ class StatusCommandTest {
         first.plays("leader", 12, member(1, 1) + unknown + "Usual voters: [1, 2, 3]\n");
         assertThat(status(second))
                 .contains(
-                        "HEALTHY", "epoch 10 is in progress", "voters [1, 2, 3] all", "one of the voters [1] restarts");
+                        "HEALTHY",
+                        "epoch 10 is in progress",
+                        "voters [1, 2, 3] all",
+                        "one of the voters [1] restarts",
+                        "Return to the usual voters");
 
         first.plays("leader", 12, member(1, 1) + unknown + "Usual voters: [1]\n");
         assertThat(status(first)).contains("with any groups and weights");

@@ -24,6 +24,9 @@ public record MemberStatus(
      */
     static MemberStatus of(InetSocketAddress host, ServerStatus status, String peer, long atMs) {
         PeerFacts facts = peer == null ? null : PeerFacts.parse(peer);
+        if (facts != null && facts.release() == null) {
+            return null;
+        }
         if (!status.isServing()) {
             return status.isRunning() ? new MemberStatus(host, null, 0, 0, null, facts, atMs) : null;
         }
@@ -41,7 +44,7 @@ public record MemberStatus(
     /** Returns the product and its release for display, or null if they are unknown. */
     public String release() {
         if (facts != null) {
-            return facts.release() == null ? "Paddock, earlier release" : "Paddock " + facts.release();
+            return "Paddock " + facts.release();
         }
         return zooKeeper == null ? null : "ZooKeeper " + zooKeeper;
     }
@@ -50,8 +53,6 @@ public record MemberStatus(
     String whyNoAdminServer() {
         if (facts == null) {
             return serves() ? "it runs ZooKeeper" : "it is not serving";
-        } else if (facts.release() == null) {
-            return "it runs an earlier release of Paddock";
         } else if (facts.admin() == null) {
             return "its AdminServer is not running";
         }

@@ -143,8 +143,7 @@ public final class OtherMembers {
             }
         }
         InetSocketAddress host = new InetSocketAddress(peer.addresses().get(0).host(), 0);
-        boolean failed = host.isUnresolved() || (facts != null && facts.isEmpty());
-        return failed ? null : MemberStatus.of(host, status, facts, System.currentTimeMillis());
+        return host.isUnresolved() ? null : MemberStatus.of(host, status, facts, System.currentTimeMillis());
     }
 
     private List<StatusPorts.Port> portsOf(Peer peer) {

@@ -38,10 +38,7 @@ final class StatusQueries implements Survey.Queries<AskedServer> {
         return best;
     }
 
-    /**
-     * Sends {@code peer}. An earlier Paddock release may just close the connection. Any other failure is reported, because the missing
-     * response could hide a problem.
-     */
+    /** Sends {@code peer}. A failure is reported, because the missing response could hide a problem. */
     private static AskedServer queryPeer(AskedServer server) {
         try {
             AskedServer complete =
@@ -53,7 +50,7 @@ final class StatusQueries implements Survey.Queries<AskedServer> {
                             server.id(),
                             List.of(MemberComparison.wrongId(server.clientAddress(), server.id(), stated)));
         } catch (IOException e) {
-            return Outcome.of(e) == Outcome.CLOSED ? server : AskedServer.failed(server.id(), server.route(), e);
+            return AskedServer.failed(server.id(), server.route(), e);
         }
     }
 

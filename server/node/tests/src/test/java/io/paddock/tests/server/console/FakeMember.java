@@ -45,7 +45,7 @@ final class FakeMember implements AutoCloseable {
                 ServerSocketFactory.getDefault(), port, Map.of("srvr", SRVR.formatted("3.8.4-" + "9".repeat(40))));
     }
 
-    /** @param facts the lines that this release adds to {@code peer}; empty for an earlier release */
+    /** @param facts the last lines of the response to {@code peer} */
     static FakeMember paddock(int port, String facts) throws IOException {
         return new FakeMember(
                 ServerSocketFactory.getDefault(),

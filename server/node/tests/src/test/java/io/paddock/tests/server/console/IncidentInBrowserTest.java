@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The views of the whole ensemble, in the console of server 1. Server 4 answers like ZooKeeper, server 5 like an earlier release, and server 6 is
+ * The views of the whole ensemble, in the console of server 1. Server 4 answers like ZooKeeper, server 5 like Paddock without an AdminServer, and server 6 is
  * down. {@code -Dconsole.pictures=DIRECTORY} saves screenshots. Skipped on a machine without a browser.
  */
 @Tag("long")
@@ -49,7 +49,7 @@ class IncidentInBrowserTest {
 
     private static ConsoleEnsemble ensemble;
     private static FakeMember zooKeeper;
-    private static FakeMember earlier;
+    private static FakeMember withoutAdmin;
     private static Browser browser;
     private static int loads;
 
@@ -62,7 +62,7 @@ class IncidentInBrowserTest {
         ensemble = new ConsoleEnsemble(
                 directory, 3, (server, id) -> server.set("slowRequestThresholdMs", id == 2 ? "1" : "0"));
         zooKeeper = FakeMember.zooKeeper(ensemble.clientPort(4));
-        earlier = FakeMember.paddock(ensemble.clientPort(5), "");
+        withoutAdmin = FakeMember.paddock(ensemble.clientPort(5), "Release: 1.3.0\n");
         try (Client client = client(1, "admin")) {
             AccessList root = AccessList.empty().anyone(Acl.ALL & ~Acl.ADMIN).digest("admin", "secret", Acl.ALL);
             client.blocking().setAcl("/", root.toList(), -1);
@@ -74,7 +74,7 @@ class IncidentInBrowserTest {
         try {
             SHARED.close();
         } finally {
-            earlier.close();
+            withoutAdmin.close();
             zooKeeper.close();
             ensemble.close();
         }
@@ -146,7 +146,7 @@ class IncidentInBrowserTest {
     void membersShowReleaseDrainAndOnlyTheLatencyOfTheLastSeconds() throws Exception {
         browser.value("location.hash = '#ensemble'");
         browser.sees(member(4, ".release"), "ZooKeeper 3.8.4");
-        browser.sees(member(5, ".release"), "Paddock, earlier release");
+        browser.sees(member(5, ".release"), "Paddock 1.3.0");
         browser.sees(member(2, ".release"), "Paddock " + Version.paddock());
         try (Client client = client(2, "busy")) {
             Eventually.eventually(LIMIT, () -> {
@@ -191,7 +191,7 @@ class IncidentInBrowserTest {
             assertThat(browser.value(MAIN))
                     .contains(
                             "Server 4 is not included: it runs ZooKeeper.",
-                            "Server 5 is not included: it runs an earlier release of Paddock.",
+                            "Server 5 is not included: its AdminServer is not running.",
                             "Server 6 is not included: it is down or unreachable.");
             looksSafe("sessions");
 
