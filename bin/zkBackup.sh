@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# An alias of "paddock backup": takes, lists, verifies, restores and exports backups.
+# Forwards to "paddock backup": takes, lists, verifies, restores and exports backups.
 
 script=${BASH_SOURCE:-$0}
 self=$(readlink -f "$script" 2>/dev/null) || self=$script # It may have been called by a link.
-exec "${BASH:-bash}" "$(dirname "$self")/paddock" --alias "$0" backup "$@"
+exec "${BASH:-bash}" "$(dirname "$self")/paddock" backup "$@"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# An alias of "paddock doctor": checks a server's files or a running ensemble, and changes nothing.
+# Forwards to "paddock doctor": checks a server's files or a running ensemble, and changes nothing.
 
 script=${BASH_SOURCE:-$0}
 self=$(readlink -f "$script" 2>/dev/null) || self=$script # It may have been called by a link.
-exec "${BASH:-bash}" "$(dirname "$self")/paddock" --alias "$0" doctor "$@"
+exec "${BASH:-bash}" "$(dirname "$self")/paddock" doctor "$@"

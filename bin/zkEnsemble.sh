@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# An alias of "paddock demo": runs three servers on this machine.
+# Forwards to "paddock demo": runs three servers on this machine.
 
 script=${BASH_SOURCE:-$0}
 self=$(readlink -f "$script" 2>/dev/null) || self=$script # It may have been called by a link.
-exec "${BASH:-bash}" "$(dirname "$self")/paddock" --alias "$0" demo "$@"
+exec "${BASH:-bash}" "$(dirname "$self")/paddock" demo "$@"

@@ -1,6 +1,13 @@
 #!/usr/bin/env bash
-# An alias of "paddock member": adds this server to an ensemble, removes it, or drains it.
+# Forwards drain, undrain, transfer and shed to "paddock", and everything else to "paddock member".
 
 script=${BASH_SOURCE:-$0}
 self=$(readlink -f "$script" 2>/dev/null) || self=$script # It may have been called by a link.
-exec "${BASH:-bash}" "$(dirname "$self")/paddock" --alias "$0" member "$@"
+
+word='' previous=''
+for word in "$@"; do # Options with a value, such as --config, may come before the command.
+  [[ $word == -* || ($previous == -* && $previous != *=*) ]] || break
+  previous=$word
+done
+case $word in drain | undrain | transfer | shed) ;; *) set -- member "$@" ;; esac
+exec "${BASH:-bash}" "$(dirname "$self")/paddock" "$@"

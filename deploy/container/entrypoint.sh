@@ -12,7 +12,7 @@ export PADDOCK_CONTAINER=true ZOO_CONF_DIR=$folder ZOOCFGDIR=$folder ZOO_LOG_DIR
 # root, refuses that and may still be usable: require_writable reports the directories that matter.
 if [ "${1-}" = zkServer.sh ] && [ "$(id -u)" = 0 ]; then
   mkdir -p "$data" "$logs" "$ZOO_LOG_DIR" 2>/dev/null || true
-  # Only the files that need it: zkBackup.sh takes a snapshot whose owner was set for replaced data.
+  # Only the files that need it: "paddock backup" treats a snapshot whose owner was set as replaced data.
   find -H "$data" "$logs" "$ZOO_LOG_DIR" "$folder" ! -uid 1000 -exec chown -h 1000:1000 {} + 2>/dev/null || true
   exec setpriv --reuid=1000 --regid=1000 --clear-groups "$0" "$@"
 fi

@@ -408,6 +408,11 @@ class RenderingTest(unittest.TestCase):
             self.assertEqual(spec.get("suspend", False), suspend)
             self.assertTrue(selects({"app": "paddock-backup"}, spec["jobTemplate"]["metadata"]))
 
+    def test_the_backup_job_runs_paddock_backup(self):
+        job = render({"backup": {"claimName": "backups"}})["CronJob/paddock-backup"]["spec"]["jobTemplate"]
+        (container,) = job["spec"]["template"]["spec"]["containers"]
+        self.assertEqual(container["command"], ["paddock", "backup", "take", "/backup/paddock", "--keep", "14"])
+
     def test_safe_changes_are_accepted(self):
         for old, new in (
             (PLAINTEXT, BOTH_PORTS),

@@ -132,7 +132,7 @@ backup:
 restore:
   # The ordinal of the pod whose volume is restored.
   pod: null
-  # Options of "zkBackup.sh restore", such as [--time, "2026-12-21T14:30:00Z"].
+  # Options of "paddock backup restore", such as [--time, "2026-12-21T14:30:00Z"].
   args: []
 
 # Only for "helm template --show-only templates/recovery.yaml".
@@ -168,7 +168,7 @@ podSecurityContext:
   runAsUser: 1000
   runAsGroup: 1000
   fsGroup: 1000
-  # Otherwise each mount changes every file, and zkBackup.sh takes that for replaced data.
+  # Otherwise each mount changes every file, and paddock backup takes that for replaced data.
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile: {type: RuntimeDefault}
 initContainers: []

@@ -1,5 +1,5 @@
 {{/*
-The pod of a job that runs zkBackup.sh on the volume of one server. Takes root, pod (the ordinal), args, resources, heapMb (may be empty),
+The pod of a job that runs "paddock backup" on the volume of one server. Takes root, pod (the ordinal), args, resources, heapMb (may be empty),
 and readOnly: true if the server is running, so that the job only reads the volume and must share the server's node.
 */}}
 {{- define "paddock.jobPod" -}}
@@ -31,7 +31,8 @@ spec:
     - name: backup
       {{- include "paddock.container" .root | nindent 6 }}
       command:
-        - zkBackup.sh
+        - paddock
+        - backup
         {{- range .args }}
         - {{ toString . | include "paddock.literal" }}
         {{- end }}

@@ -15,7 +15,7 @@ metadata:
   labels:
     {{- include "paddock.labels" . | nindent 4 }}
 data:
-  # zkBackup.sh reads the files from dataDir, and asks the server which transactions are committed.
+  # paddock backup reads the files from dataDir, and asks the server which transactions are committed.
   zoo.cfg: |
     dataDir=/data
     dataLogDir={{ include "paddock.logDirectory" . }}

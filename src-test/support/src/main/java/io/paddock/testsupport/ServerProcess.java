@@ -137,7 +137,7 @@ public final class ServerProcess implements AutoCloseable {
         String report = doctorReport();
         if (!report.contains("\nBLOCKER [")) {
             throw new AssertionError(
-                    "The server is to refuse this start, but zkDoctor.sh finds no blocker:\n" + report);
+                    "The server is to refuse this start, but paddock doctor finds no blocker:\n" + report);
         }
     }
 

@@ -1,8 +1,6 @@
 package io.paddock.server.command;
 
 import io.paddock.server.command.servers.ServerOptions;
-import io.paddock.server.command.terminal.Aliased;
-import io.paddock.server.command.terminal.CommonsCliStyle;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
@@ -25,7 +23,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -33,26 +30,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "doctor",
         header = "Check a running ensemble, or a server's files",
-        footer = "For this command, --server must name client ports.",
-        preprocessor = CommonsCliStyle.class)
-final class DoctorCommand implements Subcommand, Aliased {
-
-    private static final String USAGE = """
-            Usage: zkDoctor.sh [options] <zoo.cfg or its directory>   checks a server's files, before a migration
-                   zkDoctor.sh [options] <host:port,host:port>        checks a running ensemble
-
-              --json                        print JSON instead of text
-              --config <directory>          where java.env is, if not beside zoo.cfg
-              --source-env                  run java.env and zookeeper-env.sh instead of only reading them
-              -server <connect string>      the servers, as in zkCli.sh
-              -client-configuration <file>  TLS and other client properties, as in zkCli.sh
-              --skip-znodes                 do not scan the znodes of a running ensemble
-
-            ZOO_AUTH='digest user:password' authenticates. zkDoctor.sh changes no file and no znode.
-            Exit codes: 0 no warnings, 1 warnings, 2 blockers or no result.
-            """;
-
-    private static final String ONE_TARGET = "Name one zoo.cfg or one connect string.";
+        footer = {
+            "For this command, --server must name client ports.",
+            "Exit codes: 0 no warnings, 1 warnings, 2 blockers or no result."
+        })
+final class DoctorCommand implements Subcommand {
 
     @Spec
     CommandSpec spec;
@@ -93,12 +75,8 @@ final class DoctorCommand implements Subcommand, Aliased {
     private Report check(Terminal terminal) throws IOException, InterruptedException {
         Path config = spec.findOption("--config").getValue();
         OptionSpec server = spec.findOption("--server");
-        // Without a target, zkDoctor.sh checks the files in --config, and paddock checks the running local server.
-        boolean checksConfig = target == null
-                && !servers.isNamed()
-                && !Aliased.script(terminal).isEmpty();
-        if ((target != null && servers.isNamed()) || (checksConfig && config == null)) {
-            throw new UsageError(ONE_TARGET);
+        if (target != null && servers.isNamed()) {
+            throw new UsageError("Name one zoo.cfg or one connect string.");
         } else if (config != null && !Files.isDirectory(config)) {
             throw new UsageError("--config needs a directory, and " + config + " is not one.");
         }
@@ -107,8 +85,8 @@ final class DoctorCommand implements Subcommand, Aliased {
         if (target != null && target.getPath().contains(":") && !target.isAbsolute() && !target.exists()) {
             server.setValue(
                     spec.positionalParameters().get(0).originalStringValues().get(0));
-        } else if (target != null || checksConfig) {
-            Path path = (checksConfig ? config : target.toPath()).toAbsolutePath();
+        } else if (target != null) {
+            Path path = target.toPath().toAbsolutePath();
             Path file = Files.isDirectory(path) ? path.resolve("zoo.cfg") : path;
             Path envDirectory = config == null ? file.getParent() : config.toAbsolutePath();
             return InstallationDoctor.check(file, envDirectory, sourceEnv, terminal.environment());
@@ -117,18 +95,5 @@ final class DoctorCommand implements Subcommand, Aliased {
                 ? server.getValue()
                 : LocalConfig.read(terminal.environment()).clientAddress().toString();
         return EnsembleDoctor.check(addresses, servers.settings(terminal), !skipZnodes);
-    }
-
-    @Override
-    public Exit scriptHelp(Terminal terminal) {
-        terminal.rawOut().print(USAGE);
-        return Exit.OK;
-    }
-
-    @Override
-    public Exit scriptMisuse(Terminal terminal, ParameterException problem) {
-        terminal.error(CommonsCliStyle.describe(problem, ONE_TARGET));
-        terminal.rawErr().print(USAGE);
-        return Exit.USAGE;
     }
 }

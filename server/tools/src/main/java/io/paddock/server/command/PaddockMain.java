@@ -148,7 +148,7 @@ public final class PaddockMain {
         CommandLine command = parser();
         Aliased alias = Aliased.script(terminal).isEmpty()
                 ? null
-                : nearest(Aliased.class, command.getSubcommands().get(args.get(0)));
+                : command.getSubcommands().get(args.get(0)).getCommand();
         ParameterException problem;
         try {
             List<CommandLine> path =
@@ -163,16 +163,14 @@ public final class PaddockMain {
                         command, command.getUnmatchedArguments()); // picocli ignores these with --help.
             }
             boolean wantsHelp = path.stream().anyMatch(CommandLine::isUsageHelpRequested);
-            Subcommand subcommand = command.getSubcommands().isEmpty() ? nearest(Subcommand.class, command) : null;
+            Subcommand subcommand = command.getSubcommands().isEmpty() ? nearestSubcommand(command) : null;
             if (!wantsHelp && subcommand != null) {
                 return subcommand.run(terminal);
-            } else if (alias == null) {
-                Help.of(command).forEach(wantsHelp ? terminal::println : terminal::note);
-                return wantsHelp ? Exit.OK : Exit.USAGE;
-            } else if (wantsHelp) {
+            } else if (alias != null) {
                 return alias.scriptHelp(terminal);
             }
-            problem = new ParameterException(command, "A command is missing.");
+            Help.of(command).forEach(wantsHelp ? terminal::println : terminal::note);
+            return wantsHelp ? Exit.OK : Exit.USAGE;
         } catch (ParameterException e) {
             problem = e;
         } catch (UsageError e) {
@@ -183,14 +181,14 @@ public final class PaddockMain {
                 : alias.scriptMisuse(terminal, problem);
     }
 
-    /** Returns the command, or else its nearest parent command, that has this type. Returns null if there is none. */
-    private static <T> T nearest(Class<T> type, CommandLine command) {
+    /** Returns the command, or else its nearest parent command, that can run. Returns null if there is none. */
+    private static Subcommand nearestSubcommand(CommandLine command) {
         if (command == null) {
             return null;
         }
-        return type.isInstance(command.getCommand())
-                ? type.cast(command.getCommand())
-                : nearest(type, command.getParent());
+        return command.<Object>getCommand() instanceof Subcommand subcommand
+                ? subcommand
+                : nearestSubcommand(command.getParent());
     }
 
     private static Exit usageError(Terminal terminal, ParameterException problem, String call) {

@@ -1,5 +1,5 @@
 /**
- * {@code zkDoctor.sh}: checks an installation's files ({@code installation}) or a running ensemble ({@code running}), and prints a
+ * {@code paddock doctor}: checks an installation's files ({@code installation}) or a running ensemble ({@code running}), and prints a
  * {@code report}.
  *
  * <p>The doctor changes no file and no znode, and prints no secret. It checks the configuration, TLS stores, data and heap with the

@@ -8,7 +8,6 @@ import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
-import io.paddock.server.command.PaddockMain;
 import io.paddock.server.command.Run;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.DataDirs;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /** Backups and restores of a growing history, without a server. */
 class BackupTest {
@@ -625,38 +623,23 @@ class BackupTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            fetch b                   | There is no command 'fetch'.
-            take                      | take needs the folder of the backups, and nothing else.
-            list b --full             | Unrecognized option: --full
-            restore b --zxid          | Missing argument for option: zxid
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            fetch b                     | Unknown command fetch.
+            take                        | Missing required parameter: 'DIR'
+            list b --full               | Unknown option --full.
+            restore b --zxid            | Missing required parameter for option '--zxid'
             restore b --zxid 1 --time 2 | --zxid and --time exclude each other.
-            take b --keep -1          | --keep is '-1'; it must be a whole number.
-            restore b --conf other    | Unrecognized option: --conf
-            restore b -config other   | Unrecognized option: -config
-            take b --keep all         | --keep is 'all'; it must be a whole number.
+            take b --keep -1            | '--keep': '-1'; it must be a whole number.
+            take b --keep all           | '--keep': 'all'; it must be a whole number.
+            take b --keep 2 --keep 1    | should be specified only once
+            take b --fu                 | Unknown option --fu. Did you mean --full?
+            restore b --conf other      | Unknown option --conf.
+            restore b -config other     | Unknown option -config.
             """)
     void aWrongCallIsExplained(String words, String problem) throws InterruptedException {
-        Run outcome = Run.ofScript("backup", Map.of(), (Object[]) words.split(" ", -1));
+        Run outcome = Run.of((Object[]) ("backup " + words).split(" ", -1));
         assertThat(outcome.exitCode()).isEqualTo(2);
-        assertThat(outcome.err()).startsWith(problem + "\nusage: zkBackup.sh ");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"-full -keep 2", "--fu --ke=2", "-f -k 2", "--keep 2 --full --keep 1 --full"})
-    void theSpellingsOfCommonsCliWork(String options) {
-        CommandLine.ParseResult parsed = PaddockMain.parser().parseArgs(("backup take b " + options).split(" ", -1));
-        BackupCall.Take take =
-                (BackupCall.Take) parsed.subcommand().subcommand().commandSpec().userObject();
-        assertThat(take.whole).isTrue();
-        assertThat(take.keep).isEqualTo(2);
-    }
-
-    @Test
-    void helpExplainsTheOptions() throws InterruptedException {
-        Run help = Run.ofScript("backup", Map.of(), "--help");
-        assertThat(help.exitCode()).isZero();
-        assertThat(help.out()).startsWith("usage: zkBackup.sh ").contains("\n  --time ");
+        assertThat(outcome.err()).startsWith("Error: ").contains(problem, "\nSee paddock backup ");
     }
 
     private Outcome take() throws IOException {

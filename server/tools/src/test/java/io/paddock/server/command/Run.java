@@ -6,7 +6,6 @@ import io.paddock.server.command.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -15,16 +14,6 @@ public record Run(int exitCode, String out, String err) {
 
     public static Run of(Object... arguments) throws InterruptedException {
         return with(Map.of(), arguments);
-    }
-
-    /** Runs a subcommand as its script does. The script's name is {@code alias.sh}. */
-    public static Run ofScript(String command, Map<String, String> environment, Object... arguments)
-            throws InterruptedException {
-        Map<String, String> variables = new HashMap<>(environment);
-        variables.put("PADDOCK_ALIAS", "alias.sh");
-        return with(
-                variables,
-                Stream.concat(Stream.of(command), Stream.of(arguments)).toArray());
     }
 
     public static Run with(Map<String, String> environment, Object... arguments) throws InterruptedException {

@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Loads this server's data from disk at startup. {@code zkDoctor.sh} also runs this class as a dry run, on a {@link Disk} that discards all
+ * Loads this server's data from disk at startup. {@code paddock doctor} also runs this class as a dry run, on a {@link Disk} that discards all
  * changes.
  */
 public final class DatabaseLoader {

@@ -34,7 +34,7 @@ final class SoleMemberRestoration extends Restoration {
         return ensemble.peers().size() == 1 && ensemble.isVoter(parts.config().serverId())
                 ? null
                 : "Cannot restore over HTTP in an ensemble of several servers, because their data would differ. Stop all"
-                        + " servers and restore each one with zkBackup.sh, or start each one with only the snapshot file in"
+                        + " servers and run paddock backup restore on each one, or start each one with only the snapshot file in"
                         + " dataDir/version-2";
     }
 

@@ -94,7 +94,7 @@ export async function askImport(selected) {
   let reading;
   let destination = false;
   const file = el('input', { name: 'file', type: 'file', required: true });
-  const content = el('small', { role: 'status' }, 'A file from the console, zkCli.sh or zkBackup.sh');
+  const content = el('small', { role: 'status' }, 'A file from the console, zkCli.sh or paddock backup export');
   const warning = el('div', { className: 'notes', role: 'alert' });
   const target = el('input', { name: 'path', value: selected, required: true, spellcheck: false, autocapitalize: 'off' });
   const overwrite = el('input', { name: 'overwrite', type: 'checkbox' });

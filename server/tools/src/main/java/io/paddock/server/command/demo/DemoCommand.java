@@ -2,10 +2,9 @@ package io.paddock.server.command.demo;
 
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.command.local.ScriptStatus;
-import io.paddock.server.command.local.WindowsServer;
-import io.paddock.server.command.terminal.Aliased;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
+import io.paddock.server.command.terminal.Table;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.config.keys.Keys;
@@ -20,28 +19,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code paddock demo}: starts and stops three local servers, and shows their status. */
-@Command(name = "demo", header = "Run three servers on this machine")
-public final class DemoCommand implements Subcommand, Aliased {
+@Command(
+        name = "demo",
+        header = "Run three servers on this machine",
+        footer = {
+            "Clients connect to PORT, PORT+1 and PORT+2. The quorum ports begin at PORT+10, the election ports",
+            "at PORT+20, the consoles at PORT+30 and the metrics at PORT+50.",
+            "status exits with 1 if a server is not serving. stop keeps the data; remove DIR to delete it."
+        })
+public final class DemoCommand implements Subcommand {
 
-    private static final String USAGE = """
-            Usage: zkEnsemble.sh [--directory DIR] [--port PORT] [--table] {start|status|stop} [SERVER...]
-              start    creates missing files in DIR (default: ./paddock-ensemble), starts servers 1, 2 and 3, and
-                       waits until they serve
-              status   shows each server's role, or why it is not serving; exits with 1 if any server is not serving.
-                       Prints a table on a terminal or with --table, and otherwise one "Server N: ..." line per server
-              stop     stops the servers and keeps their data; remove DIR to delete the data
-            SERVER is 1, 2 or 3 and limits the command to that server, for example to try a failover.
-            Clients connect to PORT (2181), PORT+1 and PORT+2. The quorum ports are PORT+10 to PORT+12, and the election ports
-            are PORT+20 to PORT+22. The consoles are on PORT+30 to PORT+32, and the metrics on PORT+50 to PORT+52.
-            """;
-
-    private static final String COLUMNS = "%-6s  %-11s  %-5s  %-15s  %-31s  %-30s  %s\n";
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final long POLL_MS = 100;
 
@@ -79,22 +70,6 @@ public final class DemoCommand implements Subcommand, Aliased {
             default -> throw new UsageError("Unknown action " + action + ".");
         };
         return succeeded ? Exit.OK : Exit.FAILED;
-    }
-
-    @Override
-    public Exit scriptHelp(Terminal terminal) {
-        terminal.rawOut().print(USAGE);
-        return Exit.OK;
-    }
-
-    @Override
-    public Exit scriptMisuse(Terminal terminal, ParameterException problem) throws IOException {
-        if (problem instanceof MissingParameterException missing
-                && missing.getMissing().get(0).isOption()) {
-            throw new IOException(problem.getMessage());
-        }
-        terminal.rawErr().print(USAGE);
-        return Exit.USAGE;
     }
 
     private List<DemoServer> servers() throws IOException {
@@ -176,8 +151,7 @@ public final class DemoCommand implements Subcommand, Aliased {
         }
         if (!waiting.isEmpty()) {
             String ids = waiting.stream().map(server -> "" + server.id()).collect(Collectors.joining(" "));
-            String command = WindowsServer.isUsed(terminal) ? "paddock demo" : "zkEnsemble.sh";
-            print("Not serving yet: " + ids + ". To see why: " + command + " --directory " + directory + " status\n");
+            print("Not serving yet: " + ids + ". To see why: paddock demo --directory " + directory + " status\n");
         }
         return waiting.isEmpty();
     }
@@ -194,14 +168,19 @@ public final class DemoCommand implements Subcommand, Aliased {
 
     private boolean status(List<DemoServer> servers) throws IOException {
         boolean allServe = true;
+        Table rows = new Table("SERVER", "ROLE", "EPOCH", "CLIENTS", "CONSOLE", "METRICS", "STATE");
         for (DemoServer server : servers) {
             requireFiles(server);
             ScriptStatus report = server.status();
             allServe &= report.server().isServing();
-            if (table && server.equals(servers.get(0))) {
-                print(String.format(COLUMNS, "SERVER", "ROLE", "EPOCH", "CLIENTS", "CONSOLE", "METRICS", "STATE"));
+            if (table) {
+                addRow(rows, server, report);
+            } else {
+                print("Server " + server.id() + ": " + line(report) + "\n");
             }
-            print(table ? row(server, report) : "Server " + server.id() + ": " + line(report) + "\n");
+        }
+        if (table) {
+            rows.print(terminal);
         }
         return allServe;
     }
@@ -214,10 +193,10 @@ public final class DemoCommand implements Subcommand, Aliased {
                 : report.result() + " " + report.details().get(0);
     }
 
-    private static String row(DemoServer server, ScriptStatus report) {
+    private static void addRow(Table rows, DemoServer server, ScriptStatus report) {
         EnsembleView view = report.server().peer().view();
         String role = report.server().mode().text();
-        String state = "-";
+        String state = null;
         if (view != null) {
             state = view.votersInSync() > 0
                     ? view.votersInSync() + " of " + view.voters() + " voters in sync"
@@ -227,9 +206,9 @@ public final class DemoCommand implements Subcommand, Aliased {
         } else if (!report.server().isServing()) {
             role = "stopped";
         }
-        String epoch = view == null ? "-" : Long.toString(view.epoch());
+        Long epoch = view == null ? null : view.epoch();
         String clients = "127.0.0.1:" + server.clientPort();
-        return String.format(COLUMNS, server.id(), role, epoch, clients, console(server), metrics(server), state);
+        rows.add(server.id(), role, epoch, clients, console(server), metrics(server), state);
     }
 
     private static String console(DemoServer server) {

@@ -1,2 +1,2 @@
-/** {@code paddock demo} and {@code zkEnsemble.sh}: three servers on one machine, each in its own process. The command is single-threaded. */
+/** {@code paddock demo}: three servers on one machine, each in its own process. The command is single-threaded. */
 package io.paddock.server.command.demo;

@@ -13,8 +13,6 @@ import io.paddock.server.backup.BackupCall.Listing;
 import io.paddock.server.backup.BackupCall.Restore;
 import io.paddock.server.backup.BackupCall.Take;
 import io.paddock.server.backup.BackupCall.Verify;
-import io.paddock.server.command.terminal.Aliased;
-import io.paddock.server.command.terminal.CommonsCliStyle;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
@@ -35,11 +33,8 @@ import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Finds the server's directories and its last committed zxid, and hands the subcommand to {@link BackupActions}. */
 @Command(
@@ -47,41 +42,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
         header = "Take, list, verify, restore or export backups",
         subcommands = {Take.class, Listing.class, Verify.class, Restore.class, Export.class},
         modelTransformer = BackupCommand.Parsing.class)
-public final class BackupCommand implements Subcommand, Aliased {
-
-    private static final String USAGE = """
-            usage: zkBackup.sh [--config <conf-dir>] take <folder> [--full] [--keep <backups>] [--rate <MB per second>] [--json]
-                   zkBackup.sh list <folder> [--json]
-                   zkBackup.sh verify <folder> [--json]
-                   zkBackup.sh [--config <conf-dir>] restore <folder> [--zxid <zxid> | --time <time>] [--epoch <epoch>] [--foreign] [--json]
-                   zkBackup.sh export <folder> <path> <file> [--zxid <zxid> | --time <time>] [--json]
-            """;
-
-    private static final String HELP = USAGE + """
-
-              take       back up the server; later calls copy only the new transactions
-              list       show the zxids and times that each backup can restore
-              verify     check the checksums and load each backup
-              restore    replace the data of a stopped server
-              export     write a subtree to a file for the import command of zkCli.sh
-
-              --full     start a new backup from the latest snapshot
-              --keep     delete all but this many of the newest backups
-              --rate     limit the copy speed; default 32, 0 for no limit
-              --zxid     the state after this transaction; default: the newest state
-              --time     the state at this time: 2026-12-21T14:30:00 (local) or 2026-12-21T14:30:00Z (UTC)
-              --epoch    the new epoch, if the servers would otherwise get different ones
-              --foreign  restore even if the backup belongs to another database
-              --json     print JSON; list and verify print one line for each backup
-            """;
+public final class BackupCommand implements Subcommand {
 
     static final class Parsing implements CommandLine.IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec backup) {
-            for (CommandLine call : backup.subcommands().values()) {
-                call.getCommandSpec().preprocessor(new CommonsCliStyle());
-                call.registerConverter(int.class, Parsing::wholeNumber);
-            }
+            backup.subcommands().values().forEach(call -> call.registerConverter(int.class, Parsing::wholeNumber));
             return backup;
         }
 
@@ -185,28 +151,5 @@ public final class BackupCommand implements Subcommand, Aliased {
 
     private static long positive(String text, long otherwise) {
         return StatusParser.number(text) > 0 ? StatusParser.number(text) : otherwise;
-    }
-
-    @Override
-    public Exit scriptHelp(Terminal terminal) {
-        terminal.rawOut().print(HELP);
-        return Exit.OK;
-    }
-
-    @Override
-    public Exit scriptMisuse(Terminal terminal, ParameterException problem) {
-        CommandLine named = problem.getCommandLine();
-        if (named.getCommand() instanceof BackupCommand && problem instanceof UnmatchedArgumentException unknown) {
-            terminal.note("There is no command '" + unknown.getUnmatched().get(0) + "'.");
-        } else if (problem.getArgSpec() instanceof OptionSpec option && option.type() == int.class) {
-            terminal.note(option.longestName() + " is '" + problem.getValue() + "'; it must be a whole number.");
-        } else {
-            String needs =
-                    named.getCommand() instanceof Export ? "a folder, a path and a file" : "the folder of the backups";
-            terminal.note(CommonsCliStyle.describe(
-                    problem, named.getCommandName() + " needs " + needs + ", and nothing else."));
-        }
-        terminal.rawErr().print(USAGE);
-        return Exit.USAGE;
     }
 }

@@ -175,7 +175,7 @@ final class Join extends MemberStep {
         Ensemble members = session.members();
         if (members == null) {
             throw new IOException("the server at " + servers + " is standalone, not a member of an ensemble."
-                    + " Run \"zkMember.sh begin\" on its machine to make it the first member");
+                    + " Run \"paddock member begin\" on its machine to make it the first member");
         }
         MemberCredentials.requireReconfigPermission(session);
         requirePolicyIfEnforced();

@@ -28,10 +28,6 @@ enum Maintenance {
         this.parameter = parameter;
     }
 
-    boolean takesNumber() {
-        return parameter != null;
-    }
-
     /** Sends the command and prints the result. {@code number} may be null. */
     void run(AdminClient admin, Object number, boolean json, Terminal terminal) throws IOException {
         Map<String, Object> response =

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * The credentials with which {@code zkMember.sh} changes an ensemble.
+ * The credentials with which {@code paddock member} changes an ensemble.
  *
  * <p>Each server reads the super user from its own configuration, and no server reveals that setting. A new server's setting is therefore
  * derived from the credentials that the user gave to {@code join}, and only if the ensemble confirms that they belong to a super user.

@@ -1,5 +1,5 @@
 /**
- * {@code paddock member}, the maintenance commands and their alias {@code zkMember.sh}. They change the membership, transfer leadership and
+ * {@code paddock member} and the maintenance commands. They change the membership, transfer leadership and
  * move clients to other servers.
  */
 package io.paddock.server.command.member;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import picocli.CommandLine.ParameterException;
 
 /**
- * A subcommand of {@code paddock} that can also be run through its own script, such as {@code zkBackup.sh}. The script keeps its own usage
- * text and exit codes.
+ * A subcommand of {@code paddock} that can also be run through a script of ZooKeeper, such as {@code zkCleanup.sh}. The script keeps
+ * ZooKeeper's usage text and exit codes.
  */
 public interface Aliased {
 

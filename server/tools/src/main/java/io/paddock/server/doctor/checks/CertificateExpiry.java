@@ -42,7 +42,7 @@ public final class CertificateExpiry {
                     Check.CERTIFICATE,
                     subject,
                     "A certificate of the server has expired, or a store cannot be loaded.",
-                    "Run zkDoctor.sh with the zoo.cfg of that server.");
+                    "Run paddock doctor with the zoo.cfg of that server.");
         } else if (days < WARN_DAYS) {
             report.warning(
                     Check.CERTIFICATE, subject, "A certificate of the server expires in " + days + " days.", REMEDY);

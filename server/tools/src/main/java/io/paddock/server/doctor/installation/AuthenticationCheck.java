@@ -169,7 +169,7 @@ record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report repor
                     "section " + name,
                     "SASL is configured, but no JAAS file is named.",
                     "Add -D" + JaasSection.FILE_PROPERTY
-                            + "=FILE to SERVER_JVMFLAGS, in java.env or in the environment of zkDoctor.sh.");
+                            + "=FILE to SERVER_JVMFLAGS, in java.env or in the environment of paddock doctor.");
         } else if (ifMissing != null) {
             report.add(
                     ifMissing,

@@ -107,7 +107,7 @@ final class DataCheck {
                         Check.HEAP,
                         directories.snapshots(),
                         "The heap and disk space that the data needs are unknown.",
-                        "Fix the data and run zkDoctor.sh again.");
+                        "Fix the data and run paddock doctor again.");
                 return null;
             }
             previous = failure;
@@ -289,7 +289,7 @@ final class DataCheck {
                 report.skip(
                         Check.DATA,
                         directories.logs(),
-                        "The tree does not fit into the heap of zkDoctor.sh. The transaction log was not replayed, and the sizes are those of "
+                        "The tree does not fit into the heap of paddock doctor. The transaction log was not replayed, and the sizes are those of "
                                 + snapshot.name() + ".",
                         "If the machine has the memory to spare, set ZK_DOCTOR_HEAP="
                                 + HeapNeed.megabytes(footprint.heapBytes(), 1) + " or more.");
@@ -300,7 +300,7 @@ final class DataCheck {
         report.skip(
                 Check.DATA,
                 directories.logs(),
-                "The tree does not fit into the heap of zkDoctor.sh.",
+                "The tree does not fit into the heap of paddock doctor.",
                 "Set ZK_DOCTOR_HEAP to the server's heap in MB.");
         return null;
     }
@@ -312,7 +312,7 @@ final class DataCheck {
                     Check.DATA,
                     directories.snapshots(),
                     "root can read every file, so the permissions of the user " + owner + " were not checked.",
-                    "Run zkDoctor.sh as the server's user.");
+                    "Run paddock doctor as the server's user.");
         }
     }
 }

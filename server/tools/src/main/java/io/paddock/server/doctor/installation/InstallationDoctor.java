@@ -15,7 +15,7 @@ import java.util.Properties;
 /** Runs all checks of {@code paddock doctor} on the files of one server. */
 public final class InstallationDoctor {
 
-    static final String READABLE = "Run zkDoctor.sh as the server's user, and make the file readable for that user.";
+    static final String READABLE = "Run paddock doctor as the server's user, and make the file readable for that user.";
 
     private InstallationDoctor() {}
 
@@ -43,7 +43,7 @@ public final class InstallationDoctor {
                     Check.CONFIG,
                     file,
                     "Paddock refuses this configuration, so ports, authentication, certificates, data and the other servers were not checked.",
-                    "Fix the blockers and run zkDoctor.sh again.");
+                    "Fix the blockers and run paddock doctor again.");
             return report;
         }
         ServerConfig config = accepted.config();

@@ -22,7 +22,7 @@ import java.util.Properties;
 /** Checks the versions of this server and of the other members. No file records them, so the running servers are queried. */
 final class PeerVersionCheck {
 
-    private static final String REMEDY = "While the servers run, run zkDoctor.sh with their connect string.";
+    private static final String REMEDY = "While the servers run, run paddock doctor with their connect string.";
 
     /** The status of this server's own client port, and the probe for further queries. */
     record OwnPort(Probe probe, Status status) {}

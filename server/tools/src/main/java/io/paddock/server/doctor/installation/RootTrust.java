@@ -35,7 +35,7 @@ final class RootTrust {
                     Check.ENVIRONMENT,
                     "JVM flags",
                     "As root, the doctor did not run the server's Java or load a JAAS file, because " + problem + ".",
-                    "Run zkDoctor.sh as the server's user.");
+                    "Run paddock doctor as the server's user.");
         }
         return problem == null;
     }

@@ -95,7 +95,7 @@ record DataComparison(Probe probe, Report report) {
                     Check.DATA,
                     names(servers),
                     "The node counts were not compared, because the servers were not at the same zxid.",
-                    "Run zkDoctor.sh again when there are fewer writes.");
+                    "Run paddock doctor again when there are fewer writes.");
         }
     }
 
@@ -129,7 +129,7 @@ record DataComparison(Probe probe, Report report) {
                     Check.DATA,
                     names(uncompared),
                     "The digests were not compared, because no other server has one for the same zxid.",
-                    "Run zkDoctor.sh again after 128 more writes. ZooKeeper also needs digest.enabled=true.");
+                    "Run paddock doctor again after 128 more writes. ZooKeeper also needs digest.enabled=true.");
         }
     }
 

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 public final class EnsembleDoctor {
 
     private static final String NAME_ALL =
-            "Name all servers in the connect string, and run zkDoctor.sh on a machine that reaches them.";
+            "Name all servers in the connect string, and run paddock doctor on a machine that reaches them.";
 
     private final ConnectString target;
     private final ClientSettings settings;
@@ -70,8 +70,8 @@ public final class EnsembleDoctor {
                     "all servers",
                     "No server is serving, so nothing else was checked.",
                     found.list().stream().anyMatch(Member::isRunning)
-                            ? "Follow docs/runbooks/no-quorum.md, then run zkDoctor.sh again."
-                            : "Apply the remedy for each server, then run zkDoctor.sh again.");
+                            ? "Follow docs/runbooks/no-quorum.md, then run paddock doctor again."
+                            : "Apply the remedy for each server, then run paddock doctor again.");
             return;
         }
         Set<Server> lagging = LagCheck.run(serving, probe, report);

@@ -63,7 +63,7 @@ final class MembershipCheck {
                     "ensemble",
                     "Neither conf nor /zookeeper/config provided the member list.",
                     servers.get(0).status().hidesMembers()
-                            ? "ZooKeeper 3.4 does not reveal it. Run zkDoctor.sh with a server's zoo.cfg."
+                            ? "ZooKeeper 3.4 does not reveal it. Run paddock doctor with a server's zoo.cfg."
                             : "Add conf to 4lw.commands.whitelist.");
         }
     }

@@ -57,7 +57,7 @@ record ServerCheck(RunningServer server, Report report) {
 
     /** Reports the checks that cannot be done through the client port. */
     static void reportUnobservable(List<RunningServer> servers, Probe probe, Report report) {
-        String remedy = "Run zkDoctor.sh with the zoo.cfg on each server.";
+        String remedy = "Run paddock doctor with the zoo.cfg on each server.";
         if (!servers.stream().allMatch(RunningServer::reportsSpace)) {
             report.skip(Check.DISK, "ZooKeeper servers", "ZooKeeper does not report its free disk space.", remedy);
         }
@@ -154,7 +154,7 @@ record ServerCheck(RunningServer server, Report report) {
                         Check.CERTIFICATE,
                         server.address(),
                         "The TLS handshake failed: " + e.getMessage(),
-                        "Run zkDoctor.sh with the zoo.cfg of that server, which reads its stores.");
+                        "Run paddock doctor with the zoo.cfg of that server, which reads its stores.");
             }
         }
     }

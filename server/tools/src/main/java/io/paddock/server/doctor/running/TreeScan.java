@@ -118,7 +118,7 @@ final class TreeScan {
                         Check.ZNODES,
                         root,
                         "The scan stopped after " + checks.znodes() + " znodes: " + e.getMessage() + ".",
-                        "Check the server's log and the credentials (ZOO_AUTH, SASL or certificate), and run zkDoctor.sh again.");
+                        "Check the server's log and the credentials (ZOO_AUTH, SASL or certificate), and run paddock doctor again.");
             }
         }
         if (denied.count > 0) {
@@ -134,7 +134,7 @@ final class TreeScan {
             report.skip(
                     Check.ZNODES,
                     tooLong,
-                    "These child lists do not fit into the heap of zkDoctor.sh, so the children were not scanned.",
+                    "These child lists do not fit into the heap of paddock doctor, so the children were not scanned.",
                     "Raise ZK_CLIENT_HEAP (in MB).");
         }
         if (aboveBudget.count > 0) {

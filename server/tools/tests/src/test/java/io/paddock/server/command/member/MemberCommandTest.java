@@ -176,7 +176,8 @@ class MemberCommandTest {
         Host other = new Host("");
         String before = Files.readString(other.file);
         assertThat(other.refused("join " + alone)).contains("is standalone, not a member of an ensemble");
-        assertThat(other.refused("join")).contains("the client address of the ensemble is missing", "Usage: ");
+        assertThat(other.refused("join"))
+                .contains("the client address of the ensemble is missing", "See paddock member join --help.");
         // A malformed literal fails without a DNS query.
         assertThat(other.refused("begin --host [nowhere")).contains("--host [nowhere: this name does not resolve");
         assertThat(other.file).hasContent(before);
@@ -194,8 +195,7 @@ class MemberCommandTest {
         final String ports = FreePorts.one() + ":" + FreePorts.one();
         final Path file = folder.resolve(port + "/zoo.cfg");
         final Path data = file.resolveSibling("data");
-        final Map<String, String> environment =
-                new HashMap<>(Map.of("PADDOCK_CONFIG_FILE", file.toString(), "PADDOCK_ALIAS", "zkMember.sh"));
+        final Map<String, String> environment = new HashMap<>(Map.of("PADDOCK_CONFIG_FILE", file.toString()));
         PaddockServer server;
         boolean generatesSecret;
 

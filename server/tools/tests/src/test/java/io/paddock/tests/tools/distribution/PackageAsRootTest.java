@@ -54,7 +54,7 @@ class PackageAsRootTest extends WithOneServer {
     @ValueSource(
             strings = {
                 "paddock status",
-                "zkDoctor.sh --source-env -config=etc one",
+                "zkDoctor.sh --source-env --config=etc one",
                 "cp etc/java.env one; zkDoctor.sh --source-env one",
                 "mkdir -m 1777 tmp; paddock --config tmp/missing --version",
                 "SUDO_UID=$(id -u nobody) paddock demo --directory lib/demo status",

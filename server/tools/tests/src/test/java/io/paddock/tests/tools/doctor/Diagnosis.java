@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -36,12 +35,9 @@ record Diagnosis(int exitCode, String output) {
     }
 
     static Diagnosis of(Map<String, String> environment, Object... arguments) throws InterruptedException {
-
-        Map<String, String> variables = new HashMap<>(environment);
-        variables.put("PADDOCK_ALIAS", "zkDoctor.sh");
         Stream<Object> command = Stream.concat(Stream.of("doctor"), Stream.of(arguments));
         Outcome outcome =
-                InProcess.merged(variables, command.map(String::valueOf).toArray(String[]::new));
+                InProcess.merged(environment, command.map(String::valueOf).toArray(String[]::new));
         return new Diagnosis(outcome.exitCode(), outcome.out());
     }
 

@@ -95,7 +95,7 @@ class EnsembleDoctorTest {
             ensemble.start(LIMIT);
             Path client = clientConfiguration(authority);
             eventually(() -> {
-                Diagnosis diagnosis = Diagnosis.of("-client-configuration", client, String.join(",", secure));
+                Diagnosis diagnosis = Diagnosis.of("--client-configuration", client, String.join(",", secure));
                 diagnosis.assertFinds("note version paddock.keepCreate2InMulti");
                 assertThat(diagnosis.figure("servers")).isEqualTo(3);
                 assertThat(diagnosis.figure("znodes")).isEqualTo(4);
@@ -208,9 +208,9 @@ class EnsembleDoctorTest {
                 Diagnosis diagnosis = Diagnosis.of(
                         Map.of("ZOO_AUTH", "digest admin:hunter2"),
                         "--json",
-                        "-client-configuration",
+                        "--client-configuration",
                         client,
-                        "-server",
+                        "--server",
                         "127.0.0.1:" + securePort);
                 diagnosis.assertFinds(
                         "warning open-acl /open:",

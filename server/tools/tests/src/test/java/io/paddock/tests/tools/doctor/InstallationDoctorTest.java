@@ -471,7 +471,7 @@ class InstallationDoctorTest {
                 directory.resolve("java.env"),
                 "ZK_SERVER_HEAP=${ZK_SERVER_HEAP:-300}\nif touch " + trace + "; then\n  ZK_SERVER_HEAP=400\nfi\n");
         Diagnosis read = Diagnosis.ofScript(
-                Map.of("JAVA_TOOL_OPTIONS", "-Dzookeeper.flushDelay=9 -Dpassword=" + SECRET), "--config", directory);
+                Map.of("JAVA_TOOL_OPTIONS", "-Dzookeeper.flushDelay=9 -Dpassword=" + SECRET), directory);
         assertThat(read.output())
                 .contains("NOTE [no-effect] -Dzookeeper.flushDelay")
                 .doesNotContain(SECRET);
@@ -505,7 +505,7 @@ class InstallationDoctorTest {
 
     @Test
     void failuresBeforeTheCheckExitWith2() throws Exception {
-        assertThat(Diagnosis.of().exitCode()).isEqualTo(2);
+        assertThat(Diagnosis.of(config(), config()).exitCode()).isEqualTo(2);
         assertThat(Diagnosis.of("--config", directory.resolve("typo"), config()).output())
                 .startsWith("Error: --config");
         assertThat(Diagnosis.of("127.0.0.1:port").output()).contains("the port port is not a number");

@@ -37,19 +37,11 @@ class HelpTest extends WithOneServer {
     private static final String UNRECOGNIZED = "Unrecognized option";
     private static final String OPTION = "(?<![\\w-])(--?[a-z?][a-z-]*)";
 
-    private static final Map<String, String> ALIASES = Map.of(
-            "member",
-            "zkMember.sh",
-            "init",
-            "zkServer-initialize.sh",
-            "purge",
-            "zkCleanup.sh",
-            "demo",
-            "zkEnsemble.sh",
-            "backup",
-            "zkBackup.sh",
-            "doctor",
-            "zkDoctor.sh");
+    private static final Map<String, String> ALIASES =
+            Map.of("init", "zkServer-initialize.sh", "purge", "zkCleanup.sh");
+
+    /** These scripts have no help of their own. {@link PaddockScriptTest} checks them. */
+    private static final List<String> FORWARDS = List.of("zkBackup.sh", "zkDoctor.sh", "zkEnsemble.sh", "zkMember.sh");
 
     /** A help text need not mention itself. */
     private static final Set<String> HELP_NAMES = Set.of("h", "help", "?");
@@ -101,10 +93,12 @@ class HelpTest extends WithOneServer {
     void everyScriptIsCovered() throws IOException {
         assertThat(FileTree.names(Installation.repository().resolve("bin")))
                 .filteredOn(name -> !name.endsWith(".cmd")) // src-test/windows/check runs them.
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                .containsExactlyInAnyOrderElementsOf(Stream.of(
                                 tools().map(Tool::script),
-                                Stream.concat(
-                                        ALIASES.values().stream(), Stream.of("paddock", "zkEnv.sh", "zkDefaults.sh")))
+                                ALIASES.values().stream(),
+                                FORWARDS.stream(),
+                                Stream.of("paddock", "zkEnv.sh", "zkDefaults.sh"))
+                        .flatMap(names -> names)
                         .toList());
     }
 
@@ -134,14 +128,11 @@ class HelpTest extends WithOneServer {
         assertThat(wrong).isEmpty();
     }
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = ';', textBlock = """
-            zkServer.sh   ; \\{(.*)}             ; bin/zkServer.sh   ; (?m)^  (start [a-z |-]+)\\)
-            zkEnsemble.sh ; (?m)^  ([a-z]+)\\s\\s ; server/tools/src/main/java/io/paddock/server/command/demo/DemoCommand.java ; case ("[a-z]+") ->
-            """)
-    void theHelpListsExactlyTheCommandsOfTheParser(String script, String inHelp, String parser, String inParser)
-            throws IOException {
-        assertThat(words(find(inHelp, help(script)))).isNotEmpty().isEqualTo(words(find(inParser, source(parser))));
+    @Test
+    void theHelpOfZkServerListsExactlyItsCommands() throws IOException {
+        assertThat(words(find("\\{(.*)}", help("zkServer.sh"))))
+                .isNotEmpty()
+                .isEqualTo(words(find("(?m)^  (start [a-z |-]+)\\)", source("bin/zkServer.sh"))));
     }
 
     static Set<String> aliases() {
@@ -150,10 +141,8 @@ class HelpTest extends WithOneServer {
 
     @ParameterizedTest
     @MethodSource("aliases")
-    void theHelpOfAnAliasListsTheOptionsAndCommandsOfItsSubcommand(String command) throws IOException {
-        CommandLine parent = PaddockMain.parser().getSubcommands().get(command);
-        Set<String> accepted = Stream.concat(Stream.of(parent), parent.getSubcommands().values().stream())
-                .flatMap(each -> each.getCommandSpec().options().stream())
+    void theHelpOfAnAliasListsTheOptionsOfItsSubcommand(String command) throws IOException {
+        Set<String> accepted = PaddockMain.parser().getSubcommands().get(command).getCommandSpec().options().stream()
                 .flatMap(option -> Stream.of(option.names()))
                 .map(HelpTest::name)
                 .collect(Collectors.toSet());
@@ -162,10 +151,6 @@ class HelpTest extends WithOneServer {
         assertThat(accepted).containsAll(listed);
         accepted.removeAll(List.of("h", "help", "config", "s", "server", "client-configuration", "user", "auth-file"));
         assertThat(listed).containsAll(accepted);
-        if (!parent.getSubcommands().isEmpty()) {
-            assertThat(find("(?m)^  ([a-z]+)\\s\\s", help))
-                    .hasSameElementsAs(parent.getSubcommands().keySet());
-        }
     }
 
     /** {@code paddock} declares the options of these scripts for its own help and for the completion. */
@@ -179,15 +164,6 @@ class HelpTest extends WithOneServer {
                 .collect(Collectors.toSet());
         offered.removeAll(List.of("help", "config", "server", "client-configuration", "user", "auth-file"));
         assertThat(find(OPTION, help(script)).stream().map(HelpTest::name)).containsAll(offered);
-    }
-
-    @Test
-    void leaveDoesNotIgnoreItsArguments() throws IOException {
-        for (String argument : List.of("--help", "3")) {
-            Outcome leave = run("zkMember.sh", List.of("leave", argument));
-            assertThat(leave.err()).startsWith("Usage: ");
-            assertThat(leave.exitCode()).isEqualTo(2);
-        }
     }
 
     /** The help must not depend on a configuration. */
@@ -211,12 +187,7 @@ class HelpTest extends WithOneServer {
     }
 
     private List<String> arguments(String call, String option) {
-        String value = switch (option) {
-            case "--output" -> "json";
-            case "--ports" -> "1:2";
-            case "--url" -> "http://127.0.0.1:" + server.port();
-            default -> "3";
-        };
+        String value = option.equals("--output") ? "json" : "3";
         List<String> words = Stream.of(call.split(" ", -1)).toList();
         if (option.equals("--config")) { // It must come first.
             return Stream.concat(

@@ -28,12 +28,13 @@ public final class InProcess {
         return new Outcome(code, out.toString(StandardCharsets.UTF_8), "");
     }
 
-    /** Runs the subcommand behind an alias script, with the variables that {@code bin/paddock} sets. */
+    /** Runs a subcommand as its script does, with the variables that {@code bin/paddock} sets. */
     static Outcome run(String command, Path config, String... arguments) {
         String file = config.toString();
+        String alias = command.matches("init|purge") ? "alias.sh" : "";
         try {
             return paddock(
-                    Map.of("PADDOCK_ALIAS", "alias.sh", "PADDOCK_CONFIG", file, "PADDOCK_CONFIG_FILE", file),
+                    Map.of("PADDOCK_ALIAS", alias, "PADDOCK_CONFIG", file, "PADDOCK_CONFIG_FILE", file),
                     Stream.concat(Stream.of(command), Stream.of(arguments)).toArray(String[]::new));
         } catch (InterruptedException e) {
             throw new AssertionError(e);

@@ -3,14 +3,17 @@ package io.paddock.tests.tools.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Bash;
+import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +76,62 @@ class PaddockScriptTest {
         assertThat(outcome.out()).as("%s", outcome).endsWith(expected + "\n");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            zkBackup.sh take d --keep 14            | backup take d --keep 14
+            zkBackup.sh --config c restore d        | backup restore d
+            zkDoctor.sh --server a:1 --json         | doctor --json --server a:1
+            zkEnsemble.sh stop 1                    | demo stop 1
+            zkMember.sh                             | member
+            zkMember.sh switch --voters 1,2,3       | member switch --voters 1,2,3
+            zkMember.sh join --host drain a:1       | member join --host drain a:1
+            zkMember.sh --config shed leave         | member leave
+            zkMember.sh drain                       | drain
+            zkMember.sh --config=c undrain          | undrain
+            zkMember.sh --config c transfer 2       | transfer 2
+            zkMember.sh -s a:1 shed 10 --json       | shed 10 --json -s a:1
+            """)
+    void aScriptForwardsToItsSubcommand(String call, String expected) throws IOException {
+        for (String directory : List.of("c", "shed")) {
+            Files.writeString(
+                    Files.createDirectory(paddock.base().resolve(directory)).resolve("zoo.cfg"), "");
+        }
+        Outcome outcome = run(Map.of("JAVA_HOME", echoingJava()), call);
+        assertThat(outcome.out()).as("%s", outcome).endsWith("PaddockMain " + expected + "\n");
+    }
+
+    /** These calls run the real Java. CLOSED is an address without a server. */
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            zkBackup.sh take --help                 | 0 | Usage: paddock backup take
+            zkBackup.sh verify missing              | 1 | missing
+            zkBackup.sh                             | 2 | Usage: paddock backup
+            zkDoctor.sh --help                      | 0 | Usage: paddock doctor
+            zkDoctor.sh missing.cfg                 | 2 | BLOCKER
+            zkDoctor.sh --server CLOSED             | 2 | BLOCKER
+            zkDoctor.sh --bogus                     | 2 | See paddock doctor --help.
+            zkEnsemble.sh --help                    | 0 | Usage: paddock demo
+            zkEnsemble.sh status                    | 1 | there is no ensemble
+            zkEnsemble.sh begin                     | 2 | See paddock demo --help.
+            zkMember.sh leave --help                | 0 | Usage: paddock member leave
+            zkMember.sh leave 3                     | 2 | See paddock member leave --help.
+            zkMember.sh join --id x                 | 1 | See paddock member join --help.
+            zkMember.sh begin CLOSED                | 1 | Unexpected argument
+            zkMember.sh drain --server CLOSED       | 1 | Error:
+            zkMember.sh shed                        | 2 | See paddock shed --help.
+            """)
+    void aScriptHasTheMessagesAndExitCodesOfItsSubcommand(String call, int code, String text) throws IOException {
+        Outcome outcome = run(Map.of(), call.replace("CLOSED", "127.0.0.1:" + FreePorts.one()));
+        assertThat(outcome.out() + outcome.err()).contains(text);
+        assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(code);
+    }
+
+    private Outcome run(Map<String, String> environment, String call) throws IOException {
+        String[] words = call.split(" ", -1);
+        return paddock.run(environment, paddock.script(words[0]), Arrays.copyOfRange(words, 1, words.length));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -103,9 +162,7 @@ class PaddockScriptTest {
                 quoted,
                 "_JAVA_OPTIONS",
                 flags);
-        String[] words = call.split(" ", -1);
-        Outcome outcome =
-                paddock.run(environment, paddock.script(words[0]), Arrays.copyOfRange(words, 1, words.length));
+        Outcome outcome = run(environment, call);
         assertThat(outcome.out() + outcome.err()).contains(" -cp ").doesNotContain("management", "javaagent", "7199'");
         if (call.equals("zkCli.sh")) {
             assertThat(outcome.out() + outcome.err()).contains(" -Da=b ", " -Dc='d  e'");
@@ -120,9 +177,7 @@ class PaddockScriptTest {
                 + ":time -Da=b";
         Map<String, String> environment =
                 Map.of("JAVA_HOME", echoingJava(), "JVMFLAGS", flags, "JAVA_TOOL_OPTIONS", flags);
-        String[] words = call.split(" ", -1);
-        Outcome outcome =
-                paddock.run(environment, paddock.script(words[0]), Arrays.copyOfRange(words, 1, words.length));
+        Outcome outcome = run(environment, call);
         assertThat(outcome.out() + outcome.err())
                 .contains(" -Da=b ")
                 .doesNotContain("-Xms8g", "-Xmn2g", "PreTouch", "jdwp", "gc.log");
@@ -152,19 +207,18 @@ class PaddockScriptTest {
                 .doesNotContain(flag + "9");
     }
 
-    @ParameterizedTest
-    @CsvSource({"drain, -Xss2m @more -Da=b", "join, -Xss2m @more -Da=b"})
-    void zkMemberTakesJvmFlagsExceptThoseThatWouldBlockItsServer(String command, String expected) throws IOException {
+    @Test
+    void zkMemberTakesJvmFlagsExceptThoseThatWouldBlockItsServer() throws IOException {
         String flags = "-Xss2m @more -javaagent:a.jar=7000 -Dcom.sun.management.jmxremote.port=1 -Da=b";
         Outcome outcome = paddock.run(
-                Map.of("JAVA_HOME", echoingJava(), "JVMFLAGS", flags), paddock.script("zkMember.sh"), command);
-        assertThat(outcome.out()).contains(" " + expected + " io.paddock.");
+                Map.of("JAVA_HOME", echoingJava(), "JVMFLAGS", flags), paddock.script("zkMember.sh"), "join");
+        assertThat(outcome.out()).contains(" -Xss2m @more -Da=b io.paddock.");
     }
 
     @Test
     void zkEnsembleRunsWithAnInitialHeapInTheEnvironment() throws IOException {
         Outcome help = paddock.run(Map.of("JAVA_TOOL_OPTIONS", "-Xms64m"), paddock.script("zkEnsemble.sh"), "--help");
-        assertThat(help.out()).as("%s", help).startsWith("Usage: ");
+        assertThat(help.out()).as("%s", help).contains("Usage: paddock demo");
     }
 
     /** Returns the home of a Java that prints its arguments. */

@@ -128,11 +128,22 @@ class ZkBackupScriptTest extends WithOneServer {
         assertThat(paddock.base().resolve("backups")).doesNotExist();
     }
 
+    /** The jobs of the Helm chart of release 1.3.0 call the script like this, also in the image of a later release. */
     @Test
-    void aCallWithoutArgumentsPrintsTheUsage() throws IOException {
-        Outcome usage = paddock.run(Map.of(), paddock.script("zkBackup.sh"));
-        assertThat(usage.exitCode()).isEqualTo(2);
-        assertThat(usage.err()).contains("usage: zkBackup.sh ");
+    void theJobsOfThePreviousChartTakeAndRestoreABackup() throws Exception {
+        Map<String, String> job = Map.of("ZOOCFGDIR", server.file().getParent().toString(), "JVMFLAGS", "-Xmx256m");
+        Path script = paddock.script("zkBackup.sh");
+        String backups = paddock.base().resolve("backup/paddock").toString();
+        paddock.zkServer("start", server.file().toString());
+        try (Client client = client()) {
+            client.blocking().create(NewNode.persistent("/app"));
+        }
+        Outcome taken = paddock.run(job, script, "take", backups, "--keep", "14");
+        assertThat(taken.exitCode()).as("%s", taken).isZero();
+        paddock.zkServer("stop", server.file().toString());
+        Outcome restored = paddock.run(job, script, "restore", backups, "--epoch", "900");
+        assertThat(restored.out()).as("%s", restored).contains("The new epoch is 900.");
+        assertThat(restored.exitCode()).isZero();
     }
 
     private Client client() {
