@@ -32,10 +32,6 @@ public final class ExportCommand implements Command {
             .longOption("resume", null, "Resume an interrupted export")
             .longOption("overwrite", null, "Replace an existing file or partial export")
             .longOption("dry-run", null, "Only report the size")
-            .longOption(
-                    "legacy",
-                    null,
-                    "Omit sequence counters and data versions, so that release 1.0.0 can import the file")
             .examples("export /app app.jsonl", "export --dry-run / all.jsonl", "export --resume /app app.jsonl")
             .ours()
             .needs(2);
@@ -105,7 +101,7 @@ public final class ExportCommand implements Command {
             throws IOException, CommandFailure, InterruptedException {
         try (ExportFile file = ExportFile.open(path, new ExportHeader(root), in.has("resume"), in.has("overwrite"))) {
             ExportRun run = new ExportRun(in.client(), in.output(), root, file.earlier(), expected(in, root));
-            run.walk(node -> file.write(inChosenFormat(in, node)));
+            run.walk(file::write);
             file.complete();
             return run;
         } catch (InterruptedException e) {
@@ -119,7 +115,7 @@ public final class ExportCommand implements Command {
         try (Writer out = Files.newBufferedWriter(path, StandardOpenOption.WRITE)) {
             out.write(new ExportHeader(root).line());
             ExportRun run = new ExportRun(in.client(), in.output(), root, null, expected(in, root));
-            run.walk(node -> out.write(inChosenFormat(in, node).line()));
+            run.walk(node -> out.write(node.line()));
             return run;
         }
     }
@@ -135,16 +131,12 @@ public final class ExportCommand implements Command {
         long expected = output.isTerminal() ? ExportRun.NO_PROGRESS : expected(in, root);
         ExportRun run = new ExportRun(in.client(), output, root, null, expected);
         run.walk(node -> {
-            output.text(inChosenFormat(in, node).line());
+            output.text(node.line());
             if (output.isBroken()) {
                 throw new IOException("standard output is closed, or its disk is full.");
             }
         });
         return run;
-    }
-
-    private static ExportedNode inChosenFormat(Invocation in, ExportedNode node) {
-        return in.has("legacy") ? node.legacy() : node;
     }
 
     /** For who watches; old servers cannot count. */

@@ -79,11 +79,6 @@ record ExportedNode(
         this(path, data, acl, edition, ephemeral, null, false, 0);
     }
 
-    /** Drops the fields that release 1.0.0 refuses. */
-    ExportedNode legacy() {
-        return new ExportedNode(path, data, acl, edition, ephemeral);
-    }
-
     ExportedNode withNumbersOf(Stat stat) {
         return new ExportedNode(path, data, acl, edition, ephemeral, Numbers.of(stat), container, ttlMs);
     }

@@ -142,21 +142,17 @@ class ImportTest {
     }
 
     @Test
-    void raisedVersionsAreReportedAndALegacyExportOmitsThem() throws Exception {
+    void raisedVersionsAreReportedAndExportedAgain() throws Exception {
         Path file = Files.writeString(
                 directory.resolve("app.jsonl"),
                 HEADER + line("/", "null,\"dataVersion\":9,\"nextSequence\":70", 31) + lines("/n-0000000061"));
-        Path legacy = directory.resolve("legacy.jsonl");
+        Path again = directory.resolve("again.jsonl");
         try (ServerProcess server = start(Installation.paddock())) {
-            ShellOutcome outcome = run(
-                    server,
-                    "import --dry-run " + file,
-                    "import " + file,
-                    "import " + file,
-                    "export --legacy /app " + legacy);
+            ShellOutcome outcome =
+                    run(server, "import --dry-run " + file, "import " + file, "import " + file, "export /app " + again);
             assertThat(outcome.err())
                     .isEqualTo("Would raise the data version of 1 znode.\nRaised the data version of 1 znode.\n");
-            assertThat(legacy).content().hasLineCount(3).doesNotContain("dataVersion", "nextSequence");
+            assertThat(again).content().hasLineCount(3).contains("\"dataVersion\":9", "\"nextSequence\":70");
         }
     }
 
