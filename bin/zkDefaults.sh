@@ -31,7 +31,7 @@ is_deleted_temporary() {
 recorded_configs() {
   local record=$1/$config_record file
   if [ -r "$record" ]; then
-    { text_of "$record" && echo; } | sed -n '1!G;h;$p' | while IFS= read -r file; do
+    { text_of "$record" || printf %s "$record"; echo; } | sed -n '1!G;h;$p' | while IFS= read -r file; do
       [ -z "$file" ] || is_deleted_temporary "$file" || printf '%s\n' "$file"
     done
   elif [ -e "$record" ]; then

@@ -24,18 +24,7 @@ fi
 ZOOBINDIR=${ZOOBINDIR:-$(dirname "${BASH_SOURCE[0]}")}
 ZOOKEEPER_PREFIX=$(CDPATH='' cd "$ZOOBINDIR/.." && pwd -P)
 
-# The next three functions read zookeeper-env.sh and java.env. Those files choose the JVM, so Java cannot read them.
-
-# utf_16_of FILE: what iconv calls the encoding of a file in UTF-16; nothing for any other.
-utf_16_of() {
-  local LC_ALL=C start=
-  # Up to two bytes, or to a NUL: no text has one, but every other byte of one in UTF-16 is NUL as long as it is ASCII.
-  if { IFS= read -r -d '' -n 2 start <"$1"; } 2>/dev/null && [ "${#start}" -lt 2 ]; then
-    [ -n "$start" ] && echo UTF-16LE || echo UTF-16BE
-  elif [ "$start" = $'\xff\xfe' ] || [ "$start" = $'\xfe\xff' ]; then
-    echo UTF-16
-  fi
-}
+# The next two functions read zookeeper-env.sh and java.env. Those files choose the JVM, so Java cannot read them.
 
 # is_from_elsewhere FILE: it has a byte order mark, the carriage returns of Windows or of old Macs, or is UTF-16.
 is_from_elsewhere() {
@@ -45,16 +34,20 @@ is_from_elsewhere() {
   IFS= read -r -d '' text <"$1" || [[ $text == *$'\r'* || $text == $'\xef\xbb\xbf'* ]]
 }
 
-# text_of FILE: its text as if it had been saved on this system.
+# text_of FILE: its text as if it had been saved on this system. Fails if it cannot be decoded.
 text_of() (
   export LC_ALL=C
-  encoding=$(utf_16_of "$1")
-  if [ -z "$encoding" ]; then
+  # read stops after two bytes, or at a NUL.
+  if IFS= read -r -n 2 -d '' start <"$1" && [ "${#start}" -lt 2 ]; then
+    echo "Error: $1 has a NUL byte at its start, as in UTF-16 without a byte order mark. Add the mark, or save it as UTF-8." >&2
+    exit 1
+  elif [ "$start" != $'\xff\xfe' ] && [ "$start" != $'\xfe\xff' ]; then
     cat "$1"
-  else
-    iconv -f "$encoding" -t UTF-8 "$1" 2>/dev/null \
-      || echo "Error: $1 is saved as UTF-16, which cannot be read here. Save it as UTF-8." >&2
+  elif ! iconv -f UTF-16 -t UTF-8 "$1" 2>/dev/null; then
+    echo "Error: $1 is saved as UTF-16, which cannot be read here. Save it as UTF-8." >&2
+    exit 1
   fi | sed -e $'1s/^\xef\xbb\xbf//' -e $'s/\r$//' | tr '\r' '\n'
+  exit "${PIPESTATUS[0]}"
 )
 
 [ -z "$ZOOCFGDIR$ZOOCFG" ] || ZOOCFG_IS_DEFAULT=false
@@ -94,7 +87,8 @@ for zk_env_file in zookeeper-env.sh java.env; do
   if [ ! -f "$zk_env_file" ]; then
     true
   elif is_from_elsewhere "$zk_env_file"; then
-    eval "$(text_of "$zk_env_file")"
+    zk_env_text=$(text_of "$zk_env_file") || exit 1
+    eval "$zk_env_text"
   else
     # shellcheck source=/dev/null
     . "$zk_env_file"

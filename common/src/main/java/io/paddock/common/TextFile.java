@@ -1,6 +1,7 @@
 package io.paddock.common;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -13,8 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads text files that users write. Some editors add a byte order mark, or save UTF-16 with or without the mark. This
- * class returns the same text for all these forms. The caller handles line endings.
+ * Reads text files that users write. A UTF-16 byte order mark selects that encoding. Any other file has the encoding that the caller
+ * names. The caller handles line endings.
  */
 public final class TextFile {
 
@@ -23,13 +24,14 @@ public final class TextFile {
     /**
      * Returns the whole text of the file.
      *
-     * @param defaultCharset used unless the first bytes of the file indicate UTF-16
+     * @param defaultCharset used unless the file begins with a UTF-16 byte order mark
+     * @throws MissingMark if the file begins like UTF-16 without a byte order mark
      * @throws CharacterCodingException if the file is not valid in that encoding; the exception's message is a sentence fragment, which the
      *     caller appends to its own message
      */
     public static String read(Path file, Charset defaultCharset) throws IOException {
-        try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            Charset charset = begin(in, defaultCharset);
+        try (BufferedInputStream in = new BufferedInputStream(new ByteArrayInputStream(Files.readAllBytes(file)))) {
+            Charset charset = begin(in, defaultCharset, file.toString());
             return charset.newDecoder()
                     .decode(ByteBuffer.wrap(in.readAllBytes()))
                     .toString();
@@ -88,13 +90,17 @@ public final class TextFile {
     }
 
     /**
-     * Detects the encoding of the text at the current position, and consumes only a byte order mark. Does not wait for input beyond the
+     * Returns the encoding of the text at the current position, and consumes only a byte order mark. Does not wait for input beyond the
      * first line, so it is safe to use on a pipe.
      */
     public static Charset begin(BufferedInputStream in, Charset defaultCharset) throws IOException {
+        return begin(in, defaultCharset, "the text");
+    }
+
+    private static Charset begin(BufferedInputStream in, Charset defaultCharset, String source) throws IOException {
         in.mark(3);
         int first = in.read();
-        int second = first < 0 || first == '\n' ? first : in.read();
+        int second = first < 0 || (first == '\n' && in.available() == 0) ? first : in.read();
         if (first == 0xfe && second == 0xff) {
             return StandardCharsets.UTF_16BE;
         }
@@ -104,12 +110,22 @@ public final class TextFile {
         if (first == 0xef && second == 0xbb && in.read() == 0xbf) {
             return defaultCharset; // Skip the mark, and decode the rest as if it were absent.
         }
-        in.reset();
-        // Text contains no NUL characters, but every second byte of ASCII text in UTF-16 is NUL.
-        if (first == 0 && second > 0) {
-            return StandardCharsets.UTF_16BE;
+        if (first == 0 || second == 0) {
+            throw new MissingMark(source, defaultCharset);
         }
-        return first > 0 && second == 0 ? StandardCharsets.UTF_16LE : defaultCharset;
+        in.reset();
+        return defaultCharset;
+    }
+
+    /** The text begins with a NUL byte. The default decoders accept NUL, and would turn UTF-16 into keys or passwords that match nothing. */
+    public static final class MissingMark extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private MissingMark(String source, Charset expected) {
+            super(source
+                    + " has a NUL byte at its start, as in UTF-16 without a byte order mark; add the mark, or save it as "
+                    + expected);
+        }
     }
 
     /** The bytes are not valid text in the expected encoding. */

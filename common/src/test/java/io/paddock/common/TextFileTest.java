@@ -36,16 +36,33 @@ class TextFileTest {
     Path directory;
 
     @ParameterizedTest(name = "{0}, byte order mark: {1}")
-    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, false", "UTF-16LE, true", "UTF-16BE, false", "UTF-16BE, true"
-    })
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
     void everyEncodingOfAFileGivesTheSameText(Charset charset, boolean marked) throws IOException {
         for (String text : new String[] {"tickTime=7\n# \u00e4\u20ac\n", "\n1", "7", ""}) {
-            boolean shown = marked || charset.equals(StandardCharsets.UTF_8) || text.length() > 2;
             Path file = Files.write(directory.resolve("file"), ((marked ? "\ufeff" : "") + text).getBytes(charset));
-            if (shown) {
-                assertThat(TextFile.read(file, StandardCharsets.UTF_8)).isEqualTo(text);
+            assertThat(TextFile.read(file, StandardCharsets.UTF_8)).isEqualTo(text);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16WithoutAByteOrderMarkIsRefused(Charset charset) throws IOException {
+        for (String text : new String[] {"tickTime=7\n", "\n1", "\r\n1", "7"}) {
+            Path file = Files.writeString(directory.resolve("file"), text, charset);
+            assertThatThrownBy(() -> TextFile.read(file, StandardCharsets.ISO_8859_1))
+                    .hasMessageContainingAll(file.toString(), "UTF-16 without a byte order mark");
+            try (BufferedReader lines =
+                    new BufferedReader(TextFile.reader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+                assertThatThrownBy(lines::readLine).hasMessageContaining("UTF-16 without a byte order mark");
             }
         }
+    }
+
+    @Test
+    void aPropertiesFileWithoutAMarkKeepsEveryByte() throws IOException {
+        String text = "# \0\nname=\u00c3\u00a4\u00ff\n\0\0";
+        Path file = Files.writeString(directory.resolve("file"), text, StandardCharsets.ISO_8859_1);
+        assertThat(TextFile.read(file, StandardCharsets.ISO_8859_1)).isEqualTo(text);
     }
 
     @Test

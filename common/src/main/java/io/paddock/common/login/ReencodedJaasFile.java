@@ -15,7 +15,7 @@ import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginException;
 
 /**
- * Reads a JAAS file that has a byte order mark or is in UTF-16. The JDK's parser treats the mark as part of the first section's name, and
+ * Reads a JAAS file that has a byte order mark. The JDK's parser treats the mark as part of the first section's name, and
  * reads only from a URL. This class therefore gives it a UTF-8 copy in a temporary file that only this user can read.
  */
 final class ReencodedJaasFile {
@@ -45,12 +45,12 @@ final class ReencodedJaasFile {
         } catch (NoSuchAlgorithmException e) {
             throw new SecurityException(e.getCause() == null ? e : e.getCause());
         } catch (IOException e) {
-            throw new LoginException("The JAAS file " + name + " has a byte order mark or is in UTF-16, and converting"
-                    + " it failed: " + e + ". Save it as UTF-8 without a byte order mark");
+            throw new LoginException("The JAAS file " + name + " has a byte order mark, and converting" + " it failed: "
+                    + e + ". Save it as UTF-8 without a byte order mark");
         }
     }
 
-    private static String textIfNotPlain(String name) {
+    private static String textIfNotPlain(String name) throws LoginException {
         try {
             Path file = name.startsWith("file:") ? Path.of(URI.create(name)) : Path.of(name);
             if (!Files.isRegularFile(file)) {
@@ -58,6 +58,8 @@ final class ReencodedJaasFile {
             }
             String text = TextFile.read(file, StandardCharsets.UTF_8);
             return Arrays.equals(text.getBytes(StandardCharsets.UTF_8), Files.readAllBytes(file)) ? null : text;
+        } catch (TextFile.MissingMark e) {
+            throw new LoginException("The JAAS file " + e.getMessage());
         } catch (IOException | IllegalArgumentException unreadable) {
             return null;
         }

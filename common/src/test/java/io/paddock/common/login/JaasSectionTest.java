@@ -35,10 +35,18 @@ class JaasSectionTest {
         Configuration.setConfiguration(null);
     }
 
+    @ParameterizedTest
+    @CsvSource({"UTF-16LE", "UTF-16BE"})
+    void utf16WithoutAByteOrderMarkIsRefused(Charset charset) throws IOException {
+        use("");
+        Files.writeString(directory.resolve("jaas.conf"), "// comment\nServer { a.B required; };\n", charset);
+        assertThatThrownBy(() -> JaasSection.find("Server"))
+                .hasMessageContainingAll("jaas.conf", "UTF-16 without a byte order mark");
+    }
+
     /** Servers, their quorum ports, clients and the shell all get their sections from this method. */
     @ParameterizedTest(name = "{0}, byte order mark: {1}")
-    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"
-    })
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
     void everyEncodingAndLineEndingGivesTheSameSections(Charset charset, boolean marked) throws Exception {
         String sections = "Server {\n  a.B required\n  user_bob=\"s\u00e9cret\";\n};\nClient { a.B required; };\n";
         Path file = directory.resolve("jaas.conf");

@@ -27,8 +27,6 @@ class SavedFilesTest {
         OLD_MAC(text -> text.replace('\n', '\r')),
         UTF_16_LE(text -> encoded("\ufeff" + text, false)),
         UTF_16_BE(text -> encoded("\ufeff" + text, true)),
-        UTF_16_LE_WITHOUT_MARK(text -> encoded(text, false)),
-        UTF_16_BE_WITHOUT_MARK(text -> encoded(text, true)),
         BLANKS_AT_THE_END(text -> text.replace("\n", " \t \n")),
         NO_LAST_LINE_END(String::stripTrailing);
 
@@ -72,6 +70,25 @@ class SavedFilesTest {
         assertThat(config.serverId()).isEqualTo(2);
         assertThat(config.ensemble().ensemble().voters()).hasSize(3);
         assertThat(config.listen().clientAddress().getPort()).isEqualTo(2185);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zoo.cfg", "members", "myid"})
+    void utf16WithoutAByteOrderMarkIsRefused(String name) throws IOException {
+        Files.writeString(directory.resolve("myid"), "2\n");
+        Path members = Files.writeString(
+                directory.resolve("members"), "server.1=a:1:2\nserver.2=b:1:2;2185\nserver.3=c:1:2\n");
+        Path file = Files.writeString(
+                directory.resolve("zoo.cfg"),
+                "dataDir=" + directory + "\ninitLimit=5\nsyncLimit=6\ndynamicConfigFile=" + members + "\n");
+        Path unmarked = directory.resolve(name);
+        Files.writeString(unmarked, Files.readString(unmarked), StandardCharsets.UTF_16LE);
+        ConfigResult result = ServerConfigReader.read(file, new Properties());
+        assertThat(result).isNotInstanceOf(ConfigResult.Accepted.class);
+        assertThat(result.problems())
+                .extracting(Problem::sentence)
+                .anySatisfy(
+                        found -> assertThat(found).contains(unmarked.toString(), "UTF-16 without a byte order mark"));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -9,6 +9,7 @@ import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.runtime.scripts.ConfigQuery;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,11 @@ public record LocalConfig(Path file, ConfigQuery values) {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new IOException("the configuration file " + file + " does not exist or cannot be read.");
         }
-        return new LocalConfig(file, new ConfigQuery(TextFile.read(file, StandardCharsets.ISO_8859_1)));
+        try {
+            return new LocalConfig(file, new ConfigQuery(TextFile.read(file, StandardCharsets.ISO_8859_1)));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 
     public Path dataDir() throws IOException {

@@ -55,7 +55,7 @@ class ImportCheckTest {
         "UTF-8,    true,  false",
         "UTF-8,    true,  true",
         "UTF-16LE, true,  true",
-        "UTF-16BE, true,  false"
+        "UTF-16,   true,  false"
     })
     void everyFormGivesTheSameZnodes(Charset charset, boolean pretty, boolean windows) throws IOException {
         String text = pretty ? pretty(EXPORT) : EXPORT;
@@ -144,11 +144,17 @@ class ImportCheckTest {
     }
 
     @Test
+    void utf16WithoutAByteOrderMarkIsRefused() {
+        assertThatThrownBy(() -> rewrite(EXPORT.getBytes(StandardCharsets.UTF_16LE)))
+                .hasMessageContaining("UTF-16 without a byte order mark");
+    }
+
+    @Test
     void anErrorInAPrettyFileNamesTheLineOfTheField() throws IOException {
         String text = pretty(EXPORT).replace("\"encoding\"", "\"Encoding\"");
         int line = 1 + text.lines().toList().indexOf("  \"Encoding\" : \"base64\",");
 
-        assertThatThrownBy(() -> rewrite(text.getBytes(StandardCharsets.UTF_16LE)))
+        assertThatThrownBy(() -> rewrite(text.getBytes(StandardCharsets.UTF_16)))
                 .hasMessageStartingWith("line " + line + ": \"Encoding\"")
                 .hasMessageEndingWith("(the znode starts in line " + (line - 3) + ")");
     }
@@ -195,7 +201,7 @@ class ImportCheckTest {
                 int at = random.nextInt(text.length());
                 text.replace(at, at + random.nextInt(6), pieces.get(random.nextInt(pieces.size())));
             }
-            Charset charset = random.nextInt(4) == 0 ? StandardCharsets.UTF_16LE : UTF_8;
+            Charset charset = random.nextInt(4) == 0 ? StandardCharsets.UTF_16 : UTF_8;
             byte[] bytes = text.toString().getBytes(charset);
             bytes = random.nextInt(10) == 0 ? Arrays.copyOf(bytes, random.nextInt(bytes.length)) : bytes;
             String context = "seed " + seed + ", round " + round + ": " + text;

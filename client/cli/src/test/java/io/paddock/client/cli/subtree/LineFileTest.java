@@ -33,7 +33,7 @@ class LineFileTest {
         "UTF-8,    CR,   false, false",
         "UTF-8,    CRLF, true,  true",
         "UTF-16LE, CRLF, true,  true",
-        "UTF-16BE, LF,   false, false"
+        "UTF-16BE, LF,   true,  false"
     })
     void anExportThatWasSavedAgainHasTheSameLines(Charset charset, String end, boolean marked, boolean cells)
             throws IOException {

@@ -227,7 +227,7 @@ class ImportTest {
                 .start();
         try {
             try (OutputStream pipe = shell.getOutputStream()) {
-                pipe.write((HEADER + lines("/")).getBytes(StandardCharsets.UTF_16LE));
+                pipe.write(("\ufeff" + HEADER + lines("/")).getBytes(StandardCharsets.UTF_16LE));
                 for (int i = 0; i < 200; i++) {
                     pipe.write(
                             line("/" + i, '"' + "x".repeat(100_000) + '"', 31).getBytes(StandardCharsets.UTF_16LE));

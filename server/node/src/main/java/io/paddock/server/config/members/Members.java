@@ -143,7 +143,10 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
         try {
             text = TextFile.read(Path.of(dynamicFile.value()), StandardCharsets.ISO_8859_1);
         } catch (IOException | InvalidPathException unreadable) {
-            settings.refuse(dynamicFile, "Error processing " + dynamicFile.value(), "a readable file");
+            settings.refuse(
+                    dynamicFile,
+                    "Error processing " + dynamicFile.value(),
+                    "a readable file: " + unreadable.getMessage());
             return List.of();
         }
         List<Problem> broken = new ArrayList<>();
@@ -256,7 +259,7 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
                     .orElse("")
                     .strip();
         } catch (IOException unreadable) {
-            settings.refuse(dataDir, "Error processing " + file, "a readable file");
+            settings.refuse(dataDir, "Error processing " + file, "a readable file: " + unreadable.getMessage());
             return OptionalLong.empty();
         }
         try {

@@ -8,6 +8,7 @@ import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.config.parse.Setting;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -53,8 +54,13 @@ public final class ConfigQuery {
 
     public static void main(String[] arguments) throws IOException {
         StringWriter text = new StringWriter();
-        TextFile.reader(System.in, StandardCharsets.ISO_8859_1).transferTo(text);
-        new ConfigQuery(text.toString()).print();
+        try {
+            TextFile.reader(System.in, StandardCharsets.ISO_8859_1).transferTo(text);
+            new ConfigQuery(text.toString()).print();
+        } catch (TextFile.MissingMark | UncheckedIOException e) {
+            System.err.println("Error: cannot read the configuration: " + e.getMessage() + ".");
+            System.exit(1);
+        }
     }
 
     private void print() {
@@ -202,11 +208,13 @@ public final class ConfigQuery {
         return PropertyLines.parse(text, "", new ArrayList<>());
     }
 
-    /** Returns an empty string for a file that cannot be read. The server reports such a file. */
+    /** Returns an empty string for a file that cannot be opened. The server reports such a file. */
     private static String textOf(String file) {
         try {
             Path path = Path.of(file);
             return Files.isRegularFile(path) ? TextFile.read(path, StandardCharsets.ISO_8859_1) : "";
+        } catch (TextFile.MissingMark e) {
+            throw new UncheckedIOException(e.getMessage(), e);
         } catch (IOException | InvalidPathException unreadable) {
             return "";
         }

@@ -38,7 +38,7 @@ public final class SessionSecretFile {
             } else {
                 return SecretsParser.parse(TextFile.read(file, StandardCharsets.ISO_8859_1));
             }
-        } catch (InvalidSecrets | TextFile.WrongEncoding e) {
+        } catch (InvalidSecrets | TextFile.WrongEncoding | TextFile.MissingMark e) {
             problem = e.getMessage();
         } catch (IOException e) {
             problem = e.toString();

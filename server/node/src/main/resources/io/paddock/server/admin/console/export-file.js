@@ -56,10 +56,11 @@ function withLine(problem, value) {
   return new Error(`Line ${count(problem.line ?? value.fieldLines.get(problem.field) ?? value.line)}: ${problem.message}.`);
 }
 
-/** Editors save UTF-8 or UTF-16, with or without a byte order mark. The decoder removes the mark. */
+/** The byte order mark selects UTF-16, and the decoder removes the mark. */
 function textOf(content) {
-  const [first, second] = content;
-  const encoding = first === 0xfe || first === 0 ? 'utf-16be' : first === 0xff || second === 0 ? 'utf-16le' : 'utf-8';
+  const start = content.subarray(0, 2);
+  require(!start.includes(0), () => 'The file has a NUL byte at its start, as in UTF-16 without a byte order mark. Add the mark, or save it as UTF-8.');
+  const encoding = { '254,255': 'utf-16be', '255,254': 'utf-16le' }[start.join()] ?? 'utf-8';
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(content);
   } catch {

@@ -33,7 +33,7 @@ class PolicyFileTest {
     void eachEncodingReadsTheSameAndIsHalfWrittenIfCutAtAnyByte() throws IOException {
         String fingerprint = PolicyFile.read(file, SCHEMES).fingerprint();
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            for (String mark : List.of("", "\ufeff")) {
+            for (String mark : charset.equals(StandardCharsets.UTF_8) ? List.of("", "\ufeff") : List.of("\ufeff")) {
                 Files.delete(file);
                 Files.createFile(file);
                 for (byte next : (mark + TEXT).getBytes(charset)) {

@@ -22,7 +22,7 @@ class SessionSecretFileTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, false", "ISO-8859-1, false"})
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "ISO-8859-1, false"})
     void theEncodingDoesNotChangeTheSecret(Charset charset, boolean byteOrderMark) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("file"), (byteOrderMark ? "\ufeff" : "") + SECRET + "\r\n# Å é\r\n", charset);

@@ -412,6 +412,20 @@ class ConsoleInBrowserTest {
     }
 
     @Test
+    void onlyAByteOrderMarkSelectsUtf16() {
+        browser.sees("document.title", "Paddock");
+        String outcomes = browser.value("""
+                import('./export-file.js').then(({ readExport }) => {
+                  const text = '{"export":1,"root":"/a"} {"path":"/","acl":[{"scheme":"world","id":"anyone","perms":31}]}'.replace(' ', '\\n');
+                  const little = Array.from(text, letter => [letter.charCodeAt(0), 0]).flat();
+                  const big = [0, ...little.slice(0, -1)];
+                  return Promise.all([[255, 254, ...little], [254, 255, ...big], little, big].map(content =>
+                    readExport(new Blob([new Uint8Array(content)])).then(({ root }) => root, problem => problem.message)));
+                }).then(results => results.join('|'))""");
+        assertThat(outcomes).matches("/a\\|/a(\\|[^|]*UTF-16 without a byte order mark[^|]*){2}");
+    }
+
+    @Test
     void aBadFileIsRefusedBeforeAnythingIsWritten() throws Exception {
         create("/anchor", "here");
         go("/anchor");

@@ -444,7 +444,7 @@ class InstallationDoctorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true, CRLF", "UTF-8, false, CR", "UTF-16LE, true, CRLF", "UTF-16BE, false, LF"})
+    @CsvSource({"UTF-8, true, CRLF", "UTF-8, false, CR", "UTF-16LE, true, CRLF", "UTF-16BE, true, LF"})
     void filesAsEditorsSaveThemGiveTheSameFindings(Charset charset, boolean mark, String lineEnd) throws Exception {
         Path config = config(members("127.0.0.1", zookeeper.port()), "flushDelay=5");
         Files.writeString(directory.resolve("jaas.conf"), "Server {\n com.example.Module required;\n};\n");

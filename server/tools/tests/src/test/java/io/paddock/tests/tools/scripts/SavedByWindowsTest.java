@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Outcome;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The scripts read a file from a Windows or classic Mac OS editor just as they read its Unix form. */
@@ -23,9 +25,7 @@ class SavedByWindowsTest extends WithOneServer {
         BYTE_ORDER_MARK_AND_LINE_ENDS,
         OLD_MAC,
         UTF_16_LITTLE,
-        UTF_16_BIG,
-        UTF_16_LITTLE_WITHOUT_MARK,
-        UTF_16_BIG_WITHOUT_MARK;
+        UTF_16_BIG;
 
         byte[] of(String text) {
             String lines = this == HERE || this == BYTE_ORDER_MARK ? text : text.replace("\n", "\r\n");
@@ -36,8 +36,6 @@ class SavedByWindowsTest extends WithOneServer {
                 case OLD_MAC -> text.replace('\n', '\r').getBytes(StandardCharsets.UTF_8);
                 case UTF_16_LITTLE -> ("\ufeff" + lines).getBytes(StandardCharsets.UTF_16LE);
                 case UTF_16_BIG -> ("\ufeff" + lines).getBytes(StandardCharsets.UTF_16BE);
-                case UTF_16_LITTLE_WITHOUT_MARK -> lines.getBytes(StandardCharsets.UTF_16LE);
-                case UTF_16_BIG_WITHOUT_MARK -> lines.getBytes(StandardCharsets.UTF_16BE);
             };
         }
     }
@@ -56,6 +54,18 @@ class SavedByWindowsTest extends WithOneServer {
         assertThat(command.out())
                 .contains(" -Dzookeeper.log.dir=" + logs + " ")
                 .contains(" -Xmx77m -Done=1 -Dtwo=2 -Dthree=3 org.apache");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"java.env, UTF-16LE", "zookeeper-env.sh, UTF-16BE", "zoo.cfg, UTF-16LE", "myid, UTF-16BE"})
+    void scriptsRefuseUtf16WithoutAByteOrderMark(String name, Charset charset) throws IOException {
+        Path conf = server.file().getParent();
+        Files.writeString(conf.resolve("zoo.cfg"), "dataDir=" + conf + "\nclientPort=" + server.port() + "\n");
+        Files.writeString(conf.resolve(name), "# 1\n", charset);
+        Outcome status = paddock.zkServer(Map.of(), "--config", conf.toString(), "status");
+        assertThat(status.exitCode()).isEqualTo(1);
+        assertThat(status.err()).contains("UTF-16 without a byte order mark").doesNotContain("Exception");
+        assertThat(status.out()).doesNotContain("Client port");
     }
 
     @ParameterizedTest
