@@ -5,7 +5,7 @@
  * need more than a path are immutable values ({@link NewNode}, {@link Transaction}, {@link ReadBatch}), results are
  * records, failures are {@link ClientException}s whose type says whether the operation can have happened.
  *
- * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases. The packages
+ * <p><b>Public API.</b> The changelog has an upgrade step for each incompatible change to this package. The packages
  * {@code recipes} and {@code micrometer} are public API too, and so are the few types of other packages that say so, such as
  * {@link io.paddock.common.Stat} and {@link io.paddock.client.transport.ClientLoop}. A member whose signature names an internal
  * type is internal.

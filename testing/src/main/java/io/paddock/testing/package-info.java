@@ -9,6 +9,6 @@
  * <p><b>Uses:</b> the embedded server in {@code io.paddock.server.embedded}, and its test hooks in
  * {@code io.paddock.server.runtime.machine}.
  *
- * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases.
+ * <p><b>Public API.</b> The changelog has an upgrade step for each incompatible change to this package.
  */
 package io.paddock.testing;

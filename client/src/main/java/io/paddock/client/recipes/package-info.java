@@ -13,6 +13,6 @@
  * <p><b>ACLs.</b> Recipes create their znodes and missing parents with the client's {@linkplain
  * io.paddock.client.ClientBuilder#defaultAcl(java.util.List) default ACL}. Without one, any client can change or delete them.
  *
- * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases.
+ * <p><b>Public API.</b> The changelog has an upgrade step for each incompatible change to this package.
  */
 package io.paddock.client.recipes;

@@ -4,6 +4,6 @@
  *
  * <p><b>Uses:</b> only the API types of {@code io.paddock.client}.
  *
- * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases.
+ * <p><b>Public API.</b> The changelog has an upgrade step for each incompatible change to this package.
  */
 package io.paddock.client.micrometer;

@@ -3,7 +3,7 @@
  * file, from single values, or from both. It never exits the process and keeps no static state, so one JVM can run
  * several servers.
  *
- * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases. All other packages of the server are
+ * <p><b>Public API.</b> The changelog has an upgrade step for each incompatible change to this package. All other packages of the server are
  * internal, except for {@link io.paddock.server.auth.provider} and the type {@link io.paddock.server.runtime.FatalHandler}. A method whose
  * signature names an internal type is internal.
  *
