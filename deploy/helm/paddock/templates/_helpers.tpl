@@ -1,6 +1,6 @@
 {{/*
-The release "paddock" must keep the names, the selector and the host names that earlier releases of
-deploy/kubernetes/paddock.yaml had. Kubernetes cannot change them in an existing StatefulSet.
+The release "paddock" must keep the names, the selector and the host names of
+deploy/kubernetes/paddock.yaml. Kubernetes cannot change them in an existing StatefulSet.
 
 "helm upgrade --reuse-values" takes the defaults of the installed chart. So a value that values.schema.json does not require may be
 missing, and the templates read it as (.Values.group).name.
