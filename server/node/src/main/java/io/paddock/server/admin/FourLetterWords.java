@@ -234,7 +234,8 @@ public final class FourLetterWords {
 
     /** Scripts find the leader by {@code stat | grep leader}: a server that has none must not pass for it. Names of hosts and quoted lines stay. */
     private static String withoutRoles(String text) {
-        return text.replaceAll("(?<![^\\s(])(lead|follow|observ)er(s?)(?![\\w-]|[.:]\\w)", "$1ing server$2");
+        return text.replaceAll("(?<![^\\s(])(lead|follow|observ)er(s?)(?![\\w-]|[.:]\\w)", "$1ing server$2")
+                .replace("standalone server", "single server");
     }
 
     private static Set<Word> enabled(List<String> whitelist, boolean readOnlyMode) {

@@ -341,6 +341,9 @@ class FourLetterWordsTest {
 
         server.whyNotServing = "It has server.4=zk-leader-0:2888:3888:observer and no leader.";
         assertThat(words.answer(Word.SRVR, 0)).endsWith("=zk-leader-0:2888:3888:observer and no leading server.\n");
+
+        server.whyNotServing = "Others have data from a standalone server";
+        assertThat(words.answer(Word.SRVR, 0)).endsWith("Others have data from a single server\n");
     }
 
     @Test
