@@ -46,7 +46,7 @@ public final class FileTree {
     /** Copies everything below {@code from} into {@code to}, which may exist. Returns {@code to}. */
     public static Path copy(Path from, Path to, CopyOption... options) throws IOException {
         for (Path entry : walk(from)) {
-            Path copy = to.resolve(from.relativize(entry));
+            Path copy = to.resolve(from.relativize(entry).toString());
             if (Files.isDirectory(entry)) {
                 Files.createDirectories(copy);
             } else {
