@@ -50,7 +50,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # The steps build earlier releases.
+          fetch-depth: 0 # The steps build the previous release.
           persist-credentials: false
       - if: contains(matrix.step, 'jdk25')
         uses: actions/setup-java@v5

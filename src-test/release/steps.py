@@ -9,16 +9,14 @@ from dataclasses import replace
 from releases import COMMITS
 from step import OCCASIONS, Step
 
-RELEASES = tuple(COMMITS.values())
+PREVIOUS_RELEASE = list(COMMITS.values())[-1]
 ZOOKEEPER_VERSIONS = ("3.5.10", "3.6.4", "3.7.2", "3.8.0", "3.8.4", "3.9.6", "3.9.7", "3.10.0")
 
 BUILD = "./mvnw -B -q -DskipTests -pl server -am package"
 VERIFY = "./mvnw -B -ntp verify -Dsurefire.failIfNoSpecifiedTests=false"
 
 # The values of Step.nights. A release runs every step.
-EVERY_NIGHT = (1, 0)
 NIGHTS_OF_JDK = {17: (2, 0), 25: (2, 1)}
-SUNDAYS = (7, 0)
 
 EVERYTHING = ("",)
 MANUAL_AND_DEPLOY = ("docs/", "deploy/", "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
@@ -34,17 +32,9 @@ NPM = (("npm", "npm"),)
 PRODUCTION = ("iproute2", "nftables", "openssl", "curl", "netcat-openbsd", "iputils-ping", "sysstat", "procps", "python3-kazoo")
 KERBEROS = ("krb5-kdc", "krb5-admin-server", "krb5-user")
 
-# These need a release that writes session markers and does not track writes.
-OLDER_SERVER_TESTS = (
-    "KnownOutcomesTest#theLeaderMayBeAnOlderReleaseThatWritesMarkers",
-    "LostWritesTest#nothingChangesWithAnOlderRelease",
-    "StatusTest#anEarlierReleaseIsShownAndTheLeaderVouchesForServersWithUnknownPorts",
-)
-MIXED_RELEASE_TESTS = ("MixedReleasesTest", "MixedReleaseClientsTest", "KeeperEnsembleTest", "RaiseVersionsEnsembleTest")
 ONLY_WITHOUT_DIGESTS = "VersionTrapsTest#treesThatNoDigestHasComparedBecomeEqual"
 SUITE_SKIPS = (
     # Other steps run these.
-    *OLDER_SERVER_TESTS,
     "MixedReleasesTest",
     "MixedReleaseClientsTest",
     "ReleaseToolsTest",
@@ -72,21 +62,12 @@ NEED_ROOT = ("BackupTest", "FileChangesTest", "FullDiskTest", "ImageDefaultsTest
 # Name: the package below io.paddock, its module, and what else its tests read. The part "rest" takes every other class.
 SUITE_PARTS = {
     "simulation": ("simulation", "src-test/simulation", ()),
-    "client": ("tests/client", "client/tests", (*MANUAL_AND_DEPLOY, "src-test/api/")),
+    "client": ("tests/client", "client/tests", MANUAL_AND_DEPLOY),
     "server": ("tests/server", "server/node/tests", MANUAL_AND_DEPLOY),
     "tools": ("tests/tools", "server/tools/tests", MANUAL_AND_DEPLOY),
     "interop": ("interop", "src-test/interop", ()),
     "faults": ("faults", "src-test/faults", ()),
     "cluster": ("cluster", "src-test/cluster", ()),
-}
-
-# The modules whose tests from the previous release run against this build.
-RELEASE_TEST_MODULES = {
-    "testing": "testing",
-    "micrometer": "client/micrometer",
-    "client": "client/tests",
-    "server": "server/node/tests",
-    "tools": "server/tools/tests",
 }
 
 
@@ -97,10 +78,6 @@ def classes(tests: tuple[str, ...]) -> tuple[str, ...]:
 def maven(name: str, module: str, tests: str, options: str, **more) -> Step:
     command = f"{VERIFY} -pl {module} -am '-Dtest={tests}' {options}"
     return Step(name, command, (module + "/",), classes(tuple(tests.split(","))), **more)
-
-
-def nights_of_release(version: str) -> tuple[int, int]:
-    return SUNDAYS if version.startswith("0.") else EVERY_NIGHT
 
 
 def verify(name: str, options: str, occasion: str, parts: tuple[Step, ...] = ()) -> Step:
@@ -151,18 +128,18 @@ STEPS = [
         packages=("libc6-dev",),
         jdk=None,
     ),
-    # The other occasions have larger steps in place of the next three.
-    verify("long-tier", "-Dlong", "change", long_tier_parts()),
     Step(
         "previous-release",
-        "src-test/cluster/mixed-releases latest MixedReleasesTest,MixedReleaseClientsTest",
+        "src-test/cluster/mixed-releases",
         CLUSTER,
         ("MixedReleasesTest", "MixedReleaseClientsTest"),
-        occasions=("change",),
+        occasions=OCCASIONS,
         only_with_history=True,
         jdk=None,
         minutes_max=15,
     ),
+    # The other occasions have larger steps in place of the next two.
+    verify("long-tier", "-Dlong", "change", long_tier_parts()),
     Step("consumer-boot3", "src-test/consumers/run boot3", ("src-test/consumers/", "docs/"), occasions=("change",), jdk=None, minutes_max=15),
     verify("default-tier", "", "nightly"),
     Step(
@@ -201,14 +178,14 @@ STEPS = [
     Step("packages-reproducible", "src-test/packages/reproducible", EVERYTHING, root=True),
     Step(
         "packages-install",
-        f'{BUILD} && earlier=$(src-test/support/release-distribution {RELEASES[-1]}) && src-test/packages/install "$earlier"',
+        f'{BUILD} && earlier=$(src-test/support/release-distribution {PREVIOUS_RELEASE}) && src-test/packages/install "$earlier"',
         EVERYTHING,
         programs=(("lintian", "lintian"), ("mmdebstrap", "mmdebstrap")),
         root=True,
     ),
     Step(
         "kubernetes",
-        f"src-test/kubernetes/run --release {RELEASES[-1]}",
+        f"src-test/kubernetes/run --release {PREVIOUS_RELEASE}",
         ("src-test/kubernetes/", "deploy/", "docs/deploy/kubernetes.md", "docs/deploy/bitnami.md"),
         occasions=("release",),
         own_machine=True,
@@ -248,7 +225,7 @@ STEPS = [
     ),
     Step(
         "speed",
-        f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/compare-release {RELEASES[-1]}",
+        f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/compare-release {PREVIOUS_RELEASE}",
         BENCHMARKS,
         occasions=("release",),
         own_machine=True,
@@ -265,7 +242,7 @@ STEPS = [
     ),
     Step(
         "session-survival",
-        f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/session-survival {RELEASES[-1]}",
+        f"./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/session-survival {PREVIOUS_RELEASE}",
         ("src-test/benchmarks/src/", "src-test/benchmarks/run", "src-test/benchmarks/session-survival"),
         packages=("python3-kazoo", "libzookeeper-mt2"),
     ),
@@ -274,44 +251,7 @@ STEPS = [
     Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),
     maven("all-leaks", "src-test/cluster", "LeakTest", "-Dleaks=all"),
     maven("procedures", "src-test/cluster", "OperatorProcedures", "-Dprocedures=."),
-    *(
-        Step(f"release-{each}", f"src-test/cluster/mixed-releases {each}", CLUSTER, MIXED_RELEASE_TESTS, nights=nights_of_release(version))
-        for version, each in COMMITS.items()
-    ),
-    *(
-        Step(f"old-tools-{each}", f"src-test/cluster/mixed-releases {each} ReleaseToolsTest", (*CLUSTER, "server/tools/tests/"), ("ReleaseToolsTest",))
-        for each in RELEASES[RELEASES.index(COMMITS["1.0.0"]) :]  # Earlier releases have no bin/paddock.
-    ),
-    Step(
-        f"release-{COMMITS['1.2.0']}-recovery",  # The last release whose recoveries do not end.
-        "src-test/cluster/mixed-releases 1.2.0 'RecoverTest#aLeaderOfAnotherRelease*'",
-        (*CLUSTER, "server/tools/tests/"),
-        ("RecoverTest",),
-    ),
-    Step("old-tests-self-test", "python3 src-test/api/test_verdict.py", ("src-test/api/",), jdk=None),
-    *(
-        Step(
-            f"old-tests-{name}",
-            f"src-test/api/release-tests {RELEASES[-1]} {module}",
-            ("src-test/api/", "deploy/"),
-            programs=SUITE_PROGRAMS + (BROWSER if name == "server" else ()),
-            root=True,
-        )
-        for name, module in RELEASE_TEST_MODULES.items()
-    ),
-    Step(
-        f"release-{COMMITS['0.3.0']}-clients",
-        f"src-test/cluster/mixed-releases 0.3.0 '{','.join(OLDER_SERVER_TESTS)}'",
-        (*CLUSTER, "client/tests/", "server/tools/tests/"),
-        classes(OLDER_SERVER_TESTS),
-        nights=nights_of_release("0.3.0"),
-    ),
-    maven(
-        f"release-{COMMITS['1.1.0']}-secret",  # The last release without sessionSecretFile.
-        "src-test/interop",
-        "SessionSecretTest#aLeaderWithoutTheSecretReplicatesProtectedSessionsAndItsOwnSessionsStillMove",
-        '"-Dpaddock.release=$(src-test/support/release-distribution 1.1.0)"',
-    ),
+    Step("previous-tools", "src-test/cluster/mixed-releases latest ReleaseToolsTest", (*CLUSTER, "server/tools/tests/"), ("ReleaseToolsTest",)),
     *(
         Step(
             f"zookeeper-{each}",

@@ -275,8 +275,8 @@ class SupportTest(unittest.TestCase):
         for name, commit in {**COMMITS, "latest": list(COMMITS.values())[-1], "HEAD": "HEAD"}.items():
             self.assertEqual(subprocess.check_output([HERE.parent / "support/release-commit", name], text=True), commit + "\n")
 
-    def test_each_release_has_a_recorded_api(self) -> None:
-        self.assertEqual({jar.stem for jar in HERE.parent.glob("api/*.jar")} - {"auth-provider"}, set(COMMITS.values()))
+    def test_the_recorded_api_is_that_of_the_previous_release(self) -> None:
+        self.assertEqual([jar.stem for jar in HERE.parent.glob("api/*.jar")], list(COMMITS.values())[-1:])
 
     def test_a_timed_build_keeps_its_exit_code_and_lists_each_module(self) -> None:
         output = "[INFO] --- maven-jar-plugin:3.5.1:jar (default-jar) @ one ---\n[INFO] --- surefire:3.5.4:test (default-test) @ two ---\nend\n"

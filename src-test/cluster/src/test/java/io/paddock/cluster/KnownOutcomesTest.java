@@ -2,7 +2,6 @@ package io.paddock.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
@@ -14,7 +13,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -59,23 +57,6 @@ class KnownOutcomesTest {
         }
 
         finish(FAULTS);
-    }
-
-    /** The leader needs nothing but its markers. The clients stay away from it, because it reports no results. */
-    @Test
-    @EnabledIfSystemProperty(named = "paddock.release", matches = ".+")
-    void theLeaderMayBeAnOlderReleaseThatWritesMarkers() throws Exception {
-        Installation paddock = Installation.paddock();
-        ensemble = TestEnsemble.of(directory, paddock, paddock, Installation.release());
-        ensemble.startLedByTheThird(LIMIT);
-        startWriters(
-                ensemble.server(1).connectString() + "," + ensemble.server(2).connectString());
-
-        restart(busiestServer(), /* kill= */ true);
-        restart(busiestServer(), /* kill= */ false);
-
-        assertThat(ensemble.leader()).isEqualTo(3);
-        finish(2);
     }
 
     private void startWriters(String connectString) throws Exception {

@@ -23,14 +23,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The manual's procedures for {@code sessionSecretFile}, on ensembles of processes. In a file's text, A and B are secrets and | ends a line. */
 @Tag("long")
@@ -140,17 +137,9 @@ class SessionSecretTest {
         }
     }
 
-    static Stream<Installation> otherServers() {
-        return System.getProperty("paddock.release") == null
-                ? Stream.of(Installation.apache())
-                : Stream.of(Installation.apache(), Installation.release());
-    }
-
-    @ParameterizedTest(name = "{index}")
-    @MethodSource("otherServers")
-    void aLeaderWithoutTheSecretReplicatesProtectedSessionsAndItsOwnSessionsStillMove(Installation other)
-            throws Exception {
-        prepare(List.of(PADDOCK, PADDOCK, other), 0, setup -> {});
+    @Test
+    void aLeaderWithoutTheSecretReplicatesProtectedSessionsAndItsOwnSessionsStillMove() throws Exception {
+        prepare(List.of(PADDOCK, PADDOCK, Installation.apache()), 0, setup -> {});
         install("A");
         ensemble.replace(1, PADDOCK);
         ensemble.replace(2, PADDOCK);

@@ -39,7 +39,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -319,12 +318,6 @@ class LostWritesTest {
     @Test
     void nothingChangesWithZooKeeper() throws Exception {
         requireUnknownAtOnce(ServerSetup.of(Installation.apache(), directory.resolve("apache")));
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = "paddock.release", matches = ".+")
-    void nothingChangesWithAnOlderRelease() throws Exception {
-        requireUnknownAtOnce(ServerSetup.of(Installation.release(), directory.resolve("release")));
     }
 
     private void requireUnknownAtOnce(ServerSetup setup) throws Exception {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keeper's extensions beside a server that does not know them: ZooKeeper, or the earlier release of {@code src-test/cluster/mixed-releases}. */
+/** Keeper's extensions beside a ZooKeeper server, which does not know them. */
 @Tag("long")
 class KeeperEnsembleTest {
 
@@ -49,7 +49,6 @@ class KeeperEnsembleTest {
     /** One test, because each start of an ensemble takes seconds. */
     @Test
     void theWritesSurviveALeaderChangeAndAnOlderServerFollowsAndLeads() throws Exception {
-        Installation older = serverWithoutExtensions();
         try (TestEnsemble ensemble = TestEnsemble.ofThree(
                 directory,
                 setup -> setup.config("keeperExtensions", "true")
@@ -66,7 +65,7 @@ class KeeperEnsembleTest {
                 ensemble.server(3).kill();
                 workload.expectResponses(client);
             }
-            ensemble.replace(3, older);
+            ensemble.replace(3, Installation.apache());
             ensemble.start(LIMIT);
             assertThat(ensemble.mode(3)).isEqualTo("follower");
             // A raw client sends no pings, so the first session may not outlast that start.
@@ -92,12 +91,6 @@ class KeeperEnsembleTest {
             expectOnlyReads(ensemble);
             expectModel(ensemble, workload);
         }
-    }
-
-    /** Releases since be4c6172 have the extensions, so ZooKeeper takes their place. */
-    private static Installation serverWithoutExtensions() throws IOException {
-        return EarlierRelease.without("io/paddock/server/read/KeeperReads.class")
-                .orElseGet(Installation::apache);
     }
 
     /** The highest ID wins an election, unless another server has a transaction that is still on its way to it. */

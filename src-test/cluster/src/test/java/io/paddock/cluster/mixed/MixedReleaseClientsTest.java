@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients of this build and of an earlier release share a double barrier, a queue, a counter, a group and a service registry. */
+/** Clients of this build and of the previous release share locks, a double barrier, a queue, a counter, a group and a service registry. */
 @EnabledIfSystemProperty(named = "paddock.release", matches = ".+")
 @Timeout(300) // The first start of a server also creates its CDS archive, for up to 2 minutes.
 class MixedReleaseClientsTest {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** This build and an earlier release form one ensemble under load. {@code src-test/cluster/mixed-releases} runs this test. */
+/** This build and the previous release form one ensemble under load. {@code src-test/cluster/mixed-releases} runs this test. */
 @EnabledIfSystemProperty(
         named = "paddock.release",
         matches = ".+",
@@ -90,12 +90,18 @@ class MixedReleasesTest {
                             .sessionTimeout(Duration.ofSeconds(40))
                             .open()) {
                 owner.blocking().create(NewNode.ephemeral("/owned"));
+                long session = owner.session().orElseThrow().id();
                 List<Scribe> loads = List.of(one, two, three);
                 awaitProgress(loads);
                 replaceEachServer(ensemble, Installation.paddock(), loads);
                 replaceEachServer(ensemble, release, loads);
                 expectAcknowledgedWrites(ensemble, loads);
-                assertThat(Contents.of(ensemble, 1)).containsKey("/owned");
+
+                // The loads stay on their servers. This session is idle, and moves between the releases.
+                eventually(LIMIT, () -> owner.blocking().sync("/"));
+                assertThat(owner.session().orElseThrow().id()).isEqualTo(session);
+                assertThat(owner.blocking().getData("/owned").stat().ephemeralOwner())
+                        .isEqualTo(session);
             }
         }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Session expiry when this build leads before and after a leader that shares no session ages. CI runs the case in {@link MixedReleasesTest}. */
+/** Session expiry when this build leads before and after a ZooKeeper leader, which shares no session ages. */
 @Tag("extended")
 class MixedSessionsTest {
 

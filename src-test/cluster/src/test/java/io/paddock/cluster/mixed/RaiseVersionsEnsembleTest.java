@@ -9,7 +9,6 @@ import io.paddock.client.compound.Extensions;
 import io.paddock.cluster.Contents;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -29,11 +28,8 @@ class RaiseVersionsEnsembleTest {
     @TempDir
     java.nio.file.Path directory;
 
-    /** Releases since 1.1.0 support the request, so ZooKeeper takes their place. */
-    static List<Installation> olderServers() throws IOException {
-        return EarlierRelease.without("io/paddock/server/txn/VersionRaiser.class")
-                .map(List::of)
-                .orElseGet(() -> List.of(Installation.apache(), Installation.apache("3.5.10")));
+    static List<Installation> olderServers() {
+        return List.of(Installation.apache(), Installation.apache("3.5.10"));
     }
 
     @ParameterizedTest(name = "server {index}")

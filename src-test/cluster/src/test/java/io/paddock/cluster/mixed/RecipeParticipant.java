@@ -1,11 +1,14 @@
 package io.paddock.cluster.mixed;
 
 import io.paddock.client.Client;
+import io.paddock.client.NewNode;
 import io.paddock.client.recipes.Balancer;
 import io.paddock.client.recipes.Counter;
 import io.paddock.client.recipes.DoubleBarrier;
 import io.paddock.client.recipes.GroupMembership;
+import io.paddock.client.recipes.Lock;
 import io.paddock.client.recipes.Queue;
+import io.paddock.client.recipes.ReadWriteLock;
 import io.paddock.client.recipes.ServiceDiscovery;
 import io.paddock.client.recipes.ServiceInstance;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
-/** One process of {@link MixedReleaseClientsTest}. It runs with the client library of each release, so it uses only the oldest API. */
+/** One process of {@link MixedReleaseClientsTest}. It runs with the client library of both releases, so it uses only the previous release's API. */
 public record RecipeParticipant(String connectString, String name, int participants, int rounds)
         implements Callable<List<String>> {
 
@@ -41,6 +44,8 @@ public record RecipeParticipant(String connectString, String name, int participa
                 taken.add(new String(next.get().data(), StandardCharsets.UTF_8));
                 next.get().done().get();
                 counter.add(1).get();
+                occupy(client, new Lock(client, "/lock").acquire(), "/in-lock");
+                occupy(client, new ReadWriteLock(client, "/rw-lock").write().acquire(), "/in-rw-lock");
                 if (round == rounds) {
                     require("members", group.members().size(), participants);
                     require("instances", service.instances().size(), participants);
@@ -49,6 +54,14 @@ public record RecipeParticipant(String connectString, String name, int participa
                 require("count after the round", counter.get().get(), (long) round * participants);
             }
             return taken;
+        }
+    }
+
+    /** The create fails if another participant holds the lock too. */
+    private static void occupy(Client client, AutoCloseable held, String path) throws Exception {
+        try (held) {
+            client.blocking().create(NewNode.ephemeral(path));
+            client.blocking().delete(path, Client.ANY_VERSION);
         }
     }
 

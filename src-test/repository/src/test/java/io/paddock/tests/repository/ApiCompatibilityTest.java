@@ -8,36 +8,50 @@ import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
+import japicmp.filter.BehaviorFilter;
 import japicmp.model.JApiClass;
 import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import javassist.ClassPool;
+import javassist.CtClass;
+import javassist.CtConstructor;
+import javassist.bytecode.Descriptor;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A program that was compiled against a release links against this build. Each jar in {@code src-test/api} holds the public classes
- * of one release; {@code src-test/api/record} adds one. {@code auth-provider.jar} holds the first version of the provider interface.
+ * A program that follows the previous release's manual links against this build. The jar in {@code src-test/api} holds the types that the manual lists
+ * as public API. {@code src-test/api/record} replaces that jar after a release.
  */
 class ApiCompatibilityTest {
 
-    private static final Path BASELINES = Installation.repository().resolve("src-test/api");
     private static final List<String> CLASS_PATH =
             List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
+    private static final Pattern PADDOCK_TYPE = Pattern.compile("L(io/paddock/[^;]+);");
 
-    static List<Path> releases() throws IOException {
-        return jars(BASELINES, ".*\\.jar");
-    }
+    /** The manual creates options only through the builder. The record's own constructor, with 19 parameters, is still compared. */
+    private static final BehaviorFilter SHORT_OPTIONS_CONSTRUCTORS = member -> member instanceof CtConstructor
+            && member.getDeclaringClass().getName().equals("io.paddock.client.ClientOptions")
+            && Descriptor.numOfParameters(member.getSignature()) < 19;
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void thisBuildIsBinaryCompatibleWithEachRelease(Path release) throws IOException {
+    @Test
+    void thisBuildIsBinaryCompatibleWithThePreviousRelease() throws IOException {
         List<Path> build = new ArrayList<>();
         String names = "paddock-[a-z]+-" + Pattern.quote(Installation.projectVersion()) + "\\.jar";
         for (String module : List.of(
@@ -45,23 +59,57 @@ class ApiCompatibilityTest {
             build.addAll(jars(Installation.repository().resolve(module + "/target"), names));
         }
         assertThat(build).hasSize(7);
-        assertThat(incompatibilities(release, build)).isEmpty();
+        assertThat(incompatibilities(build)).isEmpty();
     }
 
-    /** Release b4e16af lacked a constructor of its predecessor. */
-    @Test
-    void aRemovedConstructorIsFound() {
-        assertThat(incompatibilities(BASELINES.resolve("89f615c.jar"), List.of(BASELINES.resolve("b4e16af.jar"))))
-                .containsPattern("REMOVED CONSTRUCTOR: .* ClientOptions\\(");
+    @ParameterizedTest
+    @CsvSource({
+        "io.paddock.common.Stat,          version,       true",
+        "io.paddock.client.ClientBuilder, loop,          true",
+        "io.paddock.client.ClientOptions, ClientOptions, true",
+        "io.paddock.common.Stat,          write,         false"
+    })
+    void aRemovedMemberIsFoundUnlessItNamesAnInternalType(
+            String className, String member, boolean found, @TempDir Path directory) throws Exception {
+        Path changed = Files.copy(release(), directory.resolve("changed.jar"));
+        try (FileSystem jar = FileSystems.newFileSystem(changed)) {
+            Path file = jar.getPath(className.replace('.', '/') + ".class");
+            CtClass type = new ClassPool().makeClass(new ByteArrayInputStream(Files.readAllBytes(file)));
+            String name = member.equals(type.getSimpleName()) ? "<init>" : member;
+            assertThat(type.getClassFile()
+                            .getMethods()
+                            .removeIf(method -> method.getName().equals(name)))
+                    .isTrue();
+            Files.write(file, type.toBytecode());
+        }
+        assertThat(incompatibilities(List.of(changed)).contains("REMOVED")).isEqualTo(found);
+    }
+
+    private static Path release() throws IOException {
+        List<Path> jars = jars(Installation.repository().resolve("src-test/api"), ".*\\.jar");
+        assertThat(jars).hasSize(1);
+        return jars.get(0);
+    }
+
+    /** The manual excludes members whose signatures name an internal type. */
+    private static BehaviorFilter membersWithInternalTypes() throws IOException {
+        try (ZipFile jar = new ZipFile(release().toFile())) {
+            Set<String> documented = jar.stream().map(ZipEntry::getName).collect(Collectors.toSet());
+            return member -> PADDOCK_TYPE
+                    .matcher(member.getSignature())
+                    .results()
+                    .anyMatch(type -> !documented.contains(type.group(1) + ".class"));
+        }
     }
 
     /** Returns japicmp's report, or an empty string if the classes are compatible. */
-    private static String incompatibilities(Path release, List<Path> build) {
+    private static String incompatibilities(List<Path> build) throws IOException {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        options.getFilters().getExcludes().addAll(List.of(membersWithInternalTypes(), SHORT_OPTIONS_CONSTRUCTORS));
         options.getClassPathEntries().addAll(CLASS_PATH);
         List<JApiClass> broken = new ArrayList<>(new JarArchiveComparator(options)
                 .compare(
-                        List.of(archive(release)),
+                        List.of(archive(release())),
                         build.stream().map(ApiCompatibilityTest::archive).toList()));
         broken.removeIf(JApiClass::isBinaryCompatible);
         Options report = Options.newDefault();

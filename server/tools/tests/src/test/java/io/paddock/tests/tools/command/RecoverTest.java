@@ -138,10 +138,9 @@ class RecoverTest {
         requireRecovered(3);
     }
 
-    /** With {@code -Dpaddock.release}, that release leads in between. Otherwise ZooKeeper does. */
     @Test
     @Tag("extended")
-    void aLeaderOfAnotherReleaseDoesNotReviveAnEndedRecovery() throws Exception {
+    void aZooKeeperLeaderDoesNotReviveAnEndedRecovery() throws Exception {
         ensemble = TestEnsemble.ofThree(directory, setup -> setup.shortLived().keepConfiguration());
         ensemble.start(LIMIT);
         RawClient.session(ensemble.server(1).port()).close();
@@ -151,7 +150,7 @@ class RecoverTest {
         requireEndedEverywhere();
 
         ensemble.kill(ensemble.sids());
-        ensemble.replace(3, otherRelease());
+        ensemble.replace(3, Installation.apache());
         ensemble.startLedByTheThird(LIMIT);
         assertThat(ensemble.leader()).isEqualTo(3);
         RawClient.session(ensemble.server(1).port()).close();
@@ -165,14 +164,14 @@ class RecoverTest {
 
     @Test
     @Tag("extended")
-    void aLeaderOfAnotherReleaseDoesNotEndARecovery() throws Exception {
+    void aZooKeeperLeaderDoesNotEndARecovery() throws Exception {
         List<Long> present = List.of(1L, 3L);
         ensemble = TestEnsemble.ofThree(directory, setup -> setup.shortLived().keepConfiguration());
         ensemble.start(LIMIT);
         RawClient.session(ensemble.server(3).port()).close();
         ensemble.kill(ensemble.sids());
         run(3, 0, "recover --voters 1,2,3 --apply");
-        for (Installation leader : List.of(Installation.paddock(), otherRelease())) {
+        for (Installation leader : List.of(Installation.paddock(), Installation.apache())) {
             ensemble.replace(3, leader);
             ensemble.begin(present);
             ensemble.awaitMode(3, "leader", LIMIT);
@@ -184,10 +183,6 @@ class RecoverTest {
         ensemble.replace(3, Installation.paddock());
         ensemble.start(LIMIT);
         requireEndedEverywhere();
-    }
-
-    private static Installation otherRelease() {
-        return System.getProperty("paddock.release") == null ? Installation.apache() : Installation.release();
     }
 
     private void requireEndedEverywhere() {

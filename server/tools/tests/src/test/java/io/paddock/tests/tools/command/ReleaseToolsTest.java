@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scripts of an earlier release, from 1.0.0 on, against an ensemble of this build. Operators often upgrade their own machine last. */
+/** The scripts of the previous release against an ensemble of this build. Operators often upgrade their own machine last. */
 @Tag("long")
 @Timeout(300)
 @EnabledIfSystemProperty(named = "paddock.release", matches = ".+")
@@ -39,9 +39,6 @@ class ReleaseToolsTest {
     private static TestEnsemble ensemble;
     private static Client client;
 
-    /** Release 1.0.0 refuses the counters and versions in an export. */
-    private static boolean refusesNumbers;
-
     @BeforeAll
     static void start() throws IOException {
         current = Installed.below(Files.createDirectory(folder.resolve("current")));
@@ -52,7 +49,6 @@ class ReleaseToolsTest {
         for (long sid : ensemble.sids()) {
             ensemble.server(sid).awaitLog(LIMIT, "Started AdminServer");
         }
-        refusesNumbers = succeed("--version").contains(" 1.0.0");
         client = Client.open(ensemble.server(1).connectString());
     }
 
@@ -100,14 +96,7 @@ class ReleaseToolsTest {
                 + Long.toHexString(client.blocking().getData("/deleted").stat().pzxid());
         assertThat(succeed("history /deleted --op delete")).contains(zxid, "/deleted/child");
 
-        String restore = "restore-subtree /deleted --apply --before " + zxid;
-        if (refusesNumbers) {
-            // Its request is the same as that of 1.1.0, which needs the numbers. So the server sends them.
-            assertThat(run(restore).err()).contains("dataVersion");
-            assertThat(client.blocking().exists("/deleted/child")).isEmpty();
-            restore += " --dir ../servers/" + ensemble.directoryOf(1).getFileName() + "/data";
-        }
-        succeed(restore);
+        succeed("restore-subtree /deleted --apply --before " + zxid);
         assertCopied("/deleted/child");
     }
 
@@ -118,7 +107,7 @@ class ReleaseToolsTest {
         succeedWithThisBuild("shell import old.jsonl /from-old");
         assertCopied("/from-old/child");
 
-        succeedWithThisBuild("shell export " + (refusesNumbers ? "--legacy " : "") + "/files new.jsonl");
+        succeedWithThisBuild("shell export /files new.jsonl");
         succeed("shell import new.jsonl /from-new");
         assertCopied("/from-new/child");
     }
@@ -146,7 +135,7 @@ class ReleaseToolsTest {
         client.blocking().await(client.sync(path));
         NodeData copy = client.blocking().getData(path);
         assertThat(copy.text()).isEqualTo("value");
-        assertThat(copy.stat().version()).isEqualTo(refusesNumbers ? 0 : 1);
+        assertThat(copy.stat().version()).isEqualTo(1);
     }
 
     private static String succeed(String command) throws IOException {

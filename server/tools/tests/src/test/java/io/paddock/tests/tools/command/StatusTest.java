@@ -30,7 +30,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code paddock status} against Paddock, ZooKeeper and an earlier release. */
@@ -130,15 +129,15 @@ class StatusTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "paddock.release", matches = ".+")
-    void anEarlierReleaseIsShownAndTheLeaderVouchesForServersWithUnknownPorts() throws Exception {
-        start(Collections.nCopies(3, Installation.release()), 0, List.of("srvr", "srvr", "srvr"), false);
-        expect(ensemble.connectString(), 0, "3 of 3 voters are in sync.", " Paddock  ");
+    @Tag("extended")
+    void aZooKeeperLeaderVouchesForServersWithUnknownPorts() throws Exception {
+        start(Collections.nCopies(3, Installation.apache()), 0, List.of("*", "*", "*"), false);
+        expect(ensemble.connectString(), 0, "3 of 3 voters are in sync.");
         expect(address(ensemble.leader()), 0, "3 of 3 voters are in sync.", "Add them to --server");
         expect(
                 address(ensemble.leader() % 3 + 1),
                 3,
-                "At least 2 of 3 voters are in sync.",
+                "At least 1 of 3 voters is in sync.",
                 "its client port is unknown");
     }
 
