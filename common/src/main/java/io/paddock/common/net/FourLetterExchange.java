@@ -30,16 +30,24 @@ public final class FourLetterExchange {
      */
     public static String run(String host, int port, String command, Duration limit, SSLContext tls, int bytesMax)
             throws IOException {
+        return run(host, port, command, limit, limit, tls, bytesMax);
+    }
+
+    /** Like the method above, but connecting may take only {@code connectLimit}, which is part of {@code limit}. */
+    public static String run(
+            String host, int port, String command, Duration connectLimit, Duration limit, SSLContext tls, int bytesMax)
+            throws IOException {
         String name = withoutBrackets(host);
         String hostAndPort = name.indexOf(':') < 0 ? name + ":" + port : "[" + name + "]:" + port;
-        long deadlineNanos = System.nanoTime() + limit.toNanos();
+        long startNanos = System.nanoTime();
+        long deadlineNanos = startNanos + limit.toNanos();
         Socket socket = new Socket();
         try (socket) {
             InetSocketAddress address = new InetSocketAddress(name, port);
             if (address.isUnresolved()) {
                 throw new UnknownHostException("DNS lookup of " + name + " failed.");
             }
-            socket.connect(address, remainingMs(deadlineNanos));
+            socket.connect(address, remainingMs(startNanos + connectLimit.toNanos()));
             socket.setSoTimeout(remainingMs(deadlineNanos));
             return tls == null
                     ? exchange(socket, command, deadlineNanos, bytesMax)
@@ -49,7 +57,8 @@ public final class FourLetterExchange {
                             deadlineNanos,
                             bytesMax);
         } catch (SocketTimeoutException e) {
-            String message = "No answer from " + hostAndPort + " within " + limit.toMillis() + " ms.";
+            Duration waited = socket.isConnected() ? limit : connectLimit;
+            String message = "No answer from " + hostAndPort + " within " + waited.toMillis() + " ms.";
             throw socket.isConnected() ? new IOException(message, e) : new ConnectFailure(message, e);
         } catch (UnknownHostException e) {
             throw e;

@@ -1,6 +1,8 @@
 package io.paddock.server.admin.console.members;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.paddock.common.ConnectFailure;
+import io.paddock.common.net.FourLetterExchange;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.admin.status.ServerStatus;
 import io.paddock.server.admin.status.StatusParser;
@@ -9,9 +11,8 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,8 +32,10 @@ import javax.net.ssl.SSLContext;
  */
 public final class OtherMembers {
 
-    private static final int CONNECT_MS_MAX = 500;
-    private static final int RESPONSE_MS_MAX = 2_000;
+    /** The servers are queried one after another, so an unreachable host must not delay the others for long. */
+    private static final Duration CONNECT_LIMIT = Duration.ofMillis(500);
+
+    private static final Duration RESPONSE_LIMIT = Duration.ofMillis(2_500);
     private static final int RESPONSE_BYTES_MAX = 64 << 10;
     private static final int IDLE_SECONDS = 10;
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -108,13 +111,13 @@ public final class OtherMembers {
         MemberStatus status = null;
         boolean isDown = false;
         for (StatusPorts.Port port : portsOf(peer)) {
-            try (Socket socket = new Socket()) {
+            try {
+                status = statusOf(peer, port);
+                isDown = false;
+            } catch (ConnectFailure closed) {
                 isDown |= port.configured();
-                socket.connect(port.address(), CONNECT_MS_MAX);
-                isDown = false; // The server is up, even if it rejects this server's certificate.
-                status = statusOf(peer, port, send("srvr", socket, port));
             } catch (IOException noResponse) {
-                continue;
+                isDown = false; // The server is up, even if it rejects this server's certificate.
             }
             if (status != null) {
                 break;
@@ -133,15 +136,9 @@ public final class OtherMembers {
     }
 
     /** ZooKeeper logs a warning for each command that it does not know, so {@code peer} is sent only to Paddock servers. */
-    private MemberStatus statusOf(Peer peer, StatusPorts.Port port, String srvr) throws IOException {
-        String facts = null;
-        ServerStatus status = StatusParser.srvr(srvr);
-        if (status.isPaddock()) {
-            try (Socket socket = new Socket()) {
-                socket.connect(port.address(), CONNECT_MS_MAX);
-                facts = send("peer", socket, port);
-            }
-        }
+    private MemberStatus statusOf(Peer peer, StatusPorts.Port port) throws IOException {
+        ServerStatus status = StatusParser.srvr(send("srvr", port));
+        String facts = status.isPaddock() ? send("peer", port) : null;
         InetSocketAddress host = new InetSocketAddress(peer.addresses().get(0).host(), 0);
         return host.isUnresolved() ? null : MemberStatus.of(host, status, facts, System.currentTimeMillis());
     }
@@ -154,17 +151,16 @@ public final class OtherMembers {
         }
     }
 
-    private String send(String command, Socket connected, StatusPorts.Port port) throws IOException {
-        if (port.tls() && (tls == null || tls.get() == null)) {
-            return "";
-        }
-        connected.setSoTimeout(RESPONSE_MS_MAX);
+    private String send(String command, StatusPorts.Port port) throws IOException {
         InetSocketAddress address = port.address();
-        try (Socket socket = port.tls()
-                ? tls.get().getSocketFactory().createSocket(connected, address.getHostString(), address.getPort(), true)
-                : connected) {
-            socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readNBytes(RESPONSE_BYTES_MAX), StandardCharsets.US_ASCII);
-        }
+        SSLContext context = port.tls() && tls != null ? tls.get() : null;
+        return FourLetterExchange.run(
+                address.getHostString(),
+                address.getPort(),
+                command,
+                CONNECT_LIMIT,
+                RESPONSE_LIMIT,
+                context,
+                RESPONSE_BYTES_MAX);
     }
 }
