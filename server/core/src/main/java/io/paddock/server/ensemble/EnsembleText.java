@@ -22,6 +22,13 @@ public final class EnsembleText {
     private EnsembleText() {}
 
     public static String write(Ensemble ensemble) {
+        List<String> lines = new ArrayList<>(linesWithoutVersion(ensemble));
+        lines.add(VERSION + "=" + Long.toHexString(ensemble.version()));
+        return String.join("\n", lines);
+    }
+
+    /** Returns the lines of the servers, the groups and the weights. */
+    public static List<String> linesWithoutVersion(Ensemble ensemble) {
         List<String> lines = new ArrayList<>();
         ensemble.peers().forEach(peer -> lines.add(SERVER + peer.sid() + "=" + line(peer)));
         for (Group group : ensemble.groups()) {
@@ -29,8 +36,7 @@ public final class EnsembleText {
             lines.add(GROUP + "." + group.number() + "=" + sids);
         }
         ensemble.weights().forEach((sid, weight) -> lines.add(WEIGHT + "." + sid + "=" + weight));
-        lines.add(VERSION + "=" + Long.toHexString(ensemble.version()));
-        return String.join("\n", lines);
+        return lines;
     }
 
     /** The same, and behind it those that are proposed, if there are any, as comments that other readers pass over. */

@@ -65,10 +65,7 @@ final class Switch implements Subcommand {
                 terminal.println(next.equals(plan.target()) ? "Moving the votes." : "Preparing the new voters.");
                 terminal.flush();
                 outcome = "The switch is incomplete. Repeat it, or switch back.";
-                List<String> lines = EnsembleText.write(next)
-                        .lines()
-                        .filter(line -> !line.startsWith("version="))
-                        .toList();
+                List<String> lines = EnsembleText.linesWithoutVersion(next);
                 session.change(Reconfiguration.replacing(lines).ifVersion(current.version()));
                 current = await(next, needed, terminal);
             }

@@ -311,10 +311,7 @@ public final class RecoverCommand implements Subcommand {
 
     private static void printMembers(Ensemble members, Terminal terminal) {
         terminal.println("The new members:");
-        EnsembleText.write(members)
-                .lines()
-                .filter(line -> !line.startsWith("version="))
-                .forEach(line -> terminal.println("  " + line));
+        EnsembleText.linesWithoutVersion(members).forEach(line -> terminal.println("  " + line));
     }
 
     private void join(StoppedMember local, Terminal terminal) throws IOException, InterruptedException {

@@ -85,10 +85,7 @@ record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
             changes(next, 0).check();
             return;
         }
-        List<String> lines = EnsembleText.write(next)
-                .lines()
-                .filter(line -> !line.startsWith("version="))
-                .toList();
+        List<String> lines = EnsembleText.linesWithoutVersion(next);
         boolean hasOneVoter = next.voters().size() == 1;
         String settings = String.join(" ", lines) + (hasOneVoter ? " standaloneEnabled=false" : "");
         String lost =
