@@ -18,6 +18,9 @@ final class ImportCounts {
     boolean lacksNumbers;
     long raisedVersions;
 
+    /** Data versions that stay too low because the server cannot raise any. The user has no remedy, so they do not fail an import. */
+    long unraisableVersions;
+
     /** The part of the budget that is spent, or reserved for steps in flight. */
     long counterSteps;
 

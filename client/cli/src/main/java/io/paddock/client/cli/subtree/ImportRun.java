@@ -109,6 +109,11 @@ final class ImportRun {
                 output.error("... and " + (counts.numberWarnings - ImportCounts.TOLD_MAX)
                         + " more numbers can repeat. A preview lists all.");
             }
+            if (counts.unraisableVersions > 0) {
+                output.error("The data version of " + counts.unraisableVersions
+                        + (counts.unraisableVersions == 1 ? " znode" : " znodes")
+                        + " cannot be raised, because " + ImportedNumbers.UNSUPPORTED + ".");
+            }
         } finally {
             progress.end();
         }

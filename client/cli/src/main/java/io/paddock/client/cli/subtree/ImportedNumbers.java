@@ -39,7 +39,7 @@ final class ImportedNumbers {
     private static final int TARGETS_MAX = 10_000;
     private static final int ATTEMPTS = 5;
     private static final int SEQUENCE_PERMISSIONS = Acl.CREATE | Acl.DELETE;
-    private static final String UNSUPPORTED = "the server or its leader runs ZooKeeper";
+    static final String UNSUPPORTED = "the server or its leader runs ZooKeeper";
 
     /** A znode's target sequence counter and data version. Only a dry run uses {@code current} and {@code permissions}. */
     private record Target(Numbers wanted, Numbers current, int permissions) {}
@@ -158,7 +158,9 @@ final class ImportedNumbers {
     private void finishVersion(Attempt attempt) throws InterruptedException {
         int wanted = attempt.target.wanted.dataVersion();
         Optional<String> problem = await(attempt.versionProblem);
-        if (problem.isPresent()) {
+        if (problem.equals(Optional.of(UNSUPPORTED))) {
+            counts.unraisableVersions++;
+        } else if (problem.isPresent()) {
             warnings.accept("The data version of " + attempt.path + " may stay below " + wanted
                     + ", so numbers can repeat: " + problem.get());
         } else if (isAbove(wanted, attempt.before.join().dataVersion())) {
@@ -197,10 +199,12 @@ final class ImportedNumbers {
 
     private CompletableFuture<Optional<String>> raise(
             String path, Target target, int sequence, int version, int needed) {
-        if (isAbove(sequence, NUMBER_MAX) || isAbove(version, NUMBER_MAX)) {
+        if (!supported) {
+            return completedFuture(Optional.of(UNSUPPORTED));
+        } else if (isAbove(sequence, NUMBER_MAX) || isAbove(version, NUMBER_MAX)) {
             return completedFuture(Optional.of("the number has overflowed, or is above the limit of " + NUMBER_MAX));
-        } else if (!supported || dryRun) {
-            return completedFuture(supported ? denial(target, needed | Acl.ADMIN) : Optional.of(UNSUPPORTED));
+        } else if (dryRun) {
+            return completedFuture(denial(target, needed | Acl.ADMIN));
         }
         return window.send(
                         RequestWindow.bytesOf(path, 0),

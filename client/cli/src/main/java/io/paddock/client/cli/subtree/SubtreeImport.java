@@ -32,7 +32,7 @@ public record SubtreeImport(
     /**
      * The result of an import. Each znode of the export is counted in exactly one of the first five components.
      *
-     * @param numberWarnings the number of warnings about sequence counters and data versions that may remain too low
+     * @param numberWarnings the number of sequence counters and data versions that may remain too low
      * @param lostTtls true if a TTL znode was created as a persistent one
      * @param numberNotes messages for the user about the raised data versions and the advanced sequence counters
      * @param replaceable true if overwriting would let at least one refused znode be imported
@@ -69,7 +69,7 @@ public record SubtreeImport(
                     counts.same,
                     counts.ephemerals,
                     counts.failures,
-                    counts.numberWarnings,
+                    counts.numberWarnings + counts.unraisableVersions,
                     counts.lostTtls,
                     counts.raisedVersions,
                     counts.counterSteps,

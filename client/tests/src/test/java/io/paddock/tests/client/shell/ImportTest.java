@@ -102,6 +102,29 @@ class ImportTest {
         }
     }
 
+    @Test
+    void versionsThatZooKeeperCannotRaiseGiveOneNoticeAndOnlyALowCounterFails() throws Exception {
+        String versions = HEADER
+                + line("/", "null,\"dataVersion\":9,\"nextSequence\":30", 31)
+                + line("/overflowed", "null,\"dataVersion\":2100000000,\"nextSequence\":0", 31);
+        String notice =
+                "The data version of 2 znodes cannot be raised, because the server or its leader runs ZooKeeper";
+        try (ServerProcess server = start(Installation.apache())) {
+            ShellOutcome outcome = importText(server, versions);
+            assertThat(outcome.err()).startsWith(notice).hasLineCount(1);
+            assertThat(outcome.exitCode()).isZero();
+
+            ShellOutcome dry = run(server, "import --dry-run --json " + directory.resolve("app.jsonl"));
+            assertThat(dry.err()).contains(notice);
+            assertThat(dry.out()).contains("\"numbersMayRepeat\":false");
+            assertThat(dry.exitCode()).isZero();
+
+            ShellOutcome counter = importText(server, versions + line("/far", "null,\"nextSequence\":7000000", 31));
+            assertThat(counter.err()).contains(notice, "/app/far may stay below 7000000", "The import is incomplete");
+            assertThat(counter.exitCode()).isEqualTo(1);
+        }
+    }
+
     @ParameterizedTest(name = "ZooKeeper: {0}")
     @ValueSource(booleans = {false, true})
     void theCounterStepBudgetCoversImportedNamesFirstAndThenTheSmallestGaps(boolean apache) throws Exception {

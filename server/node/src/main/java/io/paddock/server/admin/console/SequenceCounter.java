@@ -38,6 +38,8 @@ final class SequenceCounter {
     /** The size of a create and a delete in a multi, without their paths. */
     private static final int STEP_BYTES = 80;
 
+    private static final String UNSUPPORTED = "The leader runs ZooKeeper.";
+
     private SequenceCounter() {}
 
     /** Performs as many of the steps as fit into one transaction, and returns the new counter. With 0 steps it only reads the counter. */
@@ -49,7 +51,10 @@ final class SequenceCounter {
                 .thenApply(reply -> Map.of("counter", RaiseVersions.nextSequenceOf(((StatReply) reply).stat())));
     }
 
-    /** Applies the {@link RaiseVersions} records in the body. Returns for each record the reason why it failed, or an empty string. */
+    /**
+     * Applies the {@link RaiseVersions} records in the body. Returns for each record the reason why it failed, or an empty string.
+     * {@code unsupported} is true if the leader cannot raise numbers at all.
+     */
     static CompletableFuture<Map<String, Object>> raiseAll(Requests tree, byte[] body) {
         List<RaiseVersions> requests = new ArrayList<>();
         WireInput in = new WireInput(body);
@@ -66,7 +71,7 @@ final class SequenceCounter {
         return Requests.all(requests.stream()
                         .map(wanted -> raise(tree, wanted).exceptionally(SequenceCounter::reason))
                         .toList())
-                .thenApply(reasons -> Map.of("reasons", reasons));
+                .thenApply(reasons -> Map.of("reasons", reasons, "unsupported", reasons.contains(UNSUPPORTED)));
     }
 
     private static CompletableFuture<String> raise(Requests tree, RaiseVersions wanted) {
@@ -83,7 +88,7 @@ final class SequenceCounter {
         if (refusal.isSessionClosed()) {
             throw refusal;
         } else if (refusal.is(ErrorCode.UNIMPLEMENTED)) {
-            return "The leader runs ZooKeeper.";
+            return UNSUPPORTED;
         }
         return refusal.is(ErrorCode.NO_NODE)
                 ? ""

@@ -203,7 +203,11 @@ async function runImport(exported, root, overwrite, progress, signal) {
     numbers.push({ path: root.slice(0, root.lastIndexOf('/')) || '/', nextSequence: exported.parentSequence });
   }
   progress('Raising sequence counters and versions');
-  const notRaised = await raiseNumbers(numbers, bodyBytesMax, signal);
+  const failed = await raiseNumbers(numbers, bodyBytesMax, signal);
+  // The user has no remedy for these versions, so they do not make the import incomplete.
+  const isUnraisable = ({ dataVersion, unsupported }) => dataVersion && unsupported;
+  const unraisable = failed.filter(isUnraisable);
+  const notRaised = failed.filter(entry => !isUnraisable(entry));
   const advance = counterAdvancer(progress, signal);
   const tooLow = [...await advancePastNames(persistent, root, advance), ...await advanceNotRaised(notRaised, advance)];
   const mayRepeat = exported.gapAfter !== null || tooLow.some(([, , isNoSequence]) => !isNoSequence);
@@ -214,6 +218,7 @@ async function runImport(exported, root, overwrite, progress, signal) {
     lostTtls.length > 0 && el('p', { className: 'problem' }, 'The import is incomplete: some znodes have lost their TTL and never expire.'),
     el('p', {}, summary(), ephemerals > 0 && ` Skipped ${counted(ephemerals, 'ephemeral znode', 'ephemeral znodes')}.`),
     gapWarning(exported.gapAfter, root),
+    unraisable.length > 0 && el('p', {}, `The data version of ${znodes(unraisable.length)} cannot be raised. ${unraisable[0].reason}`),
     counts.refused > 0 && el('p', { className: 'problem' }, `Not imported: ${znodes(counts.refused)}.`),
     problemList(problems, counts.refused),
     problemList(counters.slice(0, PROBLEMS_SHOWN), counters.length),
@@ -228,10 +233,11 @@ async function raiseNumbers(numbers, bytesMax, signal) {
   let index = 0;
   for (const { records } of batchesOf(wanted, '/', bytesMax, encode)) {
     signal.throwIfAborted();
-    for (const reason of (await ask('raise', {}, await new Blob(records).arrayBuffer())).reasons) {
+    const { reasons, unsupported } = await ask('raise', {}, await new Blob(records).arrayBuffer());
+    for (const reason of reasons) {
       const entry = wanted[index++];
       if (reason) {
-        problems.push({ ...entry, reason });
+        problems.push({ ...entry, reason, unsupported });
       }
     }
   }
