@@ -1,8 +1,8 @@
 package io.paddock.server.admin;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.paddock.server.json.Jackson;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +18,6 @@ public final class MaintenanceCommands {
 
     private static final String SERVER_ID = "server_id";
     private static final String PERCENTAGE = "percentage";
-    private static final JsonFactory JSON = new JsonFactory();
 
     /** A command with valid parameters. */
     public interface Call {
@@ -57,7 +56,7 @@ public final class MaintenanceCommands {
     }
 
     private static void readBody(byte[] body, Map<String, List<String>> parameters) {
-        try (JsonParser json = JSON.createParser(body)) {
+        try (JsonParser json = Jackson.FACTORY.createParser(body)) {
             JsonToken first = json.nextToken();
             if (first == null) {
                 return;

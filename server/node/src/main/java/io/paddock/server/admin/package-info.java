@@ -11,6 +11,6 @@
  * <p>{@code admin.health} answers probes and Prometheus.
  *
  * <p><b>Owner:</b> none; may be used by any thread. <b>Uses:</b> {@code config}, {@code ensemble}, {@code replica}, {@code metrics}, Netty,
- * Jackson's generator.
+ * {@code json}.
  */
 package io.paddock.server.admin;

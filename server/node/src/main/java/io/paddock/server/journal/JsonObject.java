@@ -1,7 +1,7 @@
 package io.paddock.server.journal;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.paddock.server.json.Jackson;
 import io.paddock.server.json.JsonReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 /** A parsed JSON object. Each accessor throws {@link IllegalArgumentException} if its field is missing or has another type. */
 record JsonObject(Map<?, ?> values) {
 
-    private static final JsonFactory FACTORY = new JsonFactory();
     private static final int DEPTH_MAX = 8;
 
     /** About the year 6400. Sums and differences of such times cannot overflow. */
@@ -45,7 +44,7 @@ record JsonObject(Map<?, ?> values) {
     /** Writes one line of UTF-8. The values are strings, numbers, booleans, null and lists of these. */
     static byte[] encode(Map<String, Object> fields) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-        try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
+        try (JsonGenerator json = Jackson.FACTORY.createGenerator(bytes)) {
             json.writeStartObject();
             for (Map.Entry<String, Object> field : fields.entrySet()) {
                 json.writeFieldName(field.getKey());

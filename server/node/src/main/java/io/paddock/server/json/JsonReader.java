@@ -33,7 +33,6 @@ public final class JsonReader {
         }
     }
 
-    private static final JsonFactory FACTORY = new JsonFactory();
     private static final int STREAM_DEPTH_MAX = 100;
 
     private final JsonParser json;
@@ -65,7 +64,7 @@ public final class JsonReader {
      * @param depthMax the maximum number of objects and arrays around a value
      */
     public static Map<String, Object> parse(byte[] bytes, int from, int length, int depthMax) throws IOException {
-        try (JsonParser json = FACTORY.createParser(bytes, from, length)) {
+        try (JsonParser json = Jackson.FACTORY.createParser(bytes, from, length)) {
             Map<String, Object> fields = new JsonReader(json, Integer.MAX_VALUE, depthMax).next();
             if (fields == null) {
                 throw new NotAnObject(json);

@@ -1,6 +1,6 @@
 /**
- * Parses JSON into maps and lists, for the session journal and for the tools that read the responses of admin commands.
+ * Converts between JSON and maps, for admin commands, exports, the session journal and the tools.
  *
- * <p><b>Owner:</b> the reading thread. <b>Uses:</b> Jackson's streaming parser.
+ * <p><b>Owner:</b> the calling thread. <b>Uses:</b> Jackson's streaming parser and generator.
  */
 package io.paddock.server.json;

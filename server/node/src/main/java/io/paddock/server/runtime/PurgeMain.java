@@ -1,7 +1,7 @@
 package io.paddock.server.runtime;
 
 import io.paddock.common.BusyFiles;
-import io.paddock.server.admin.http.JsonText;
+import io.paddock.server.json.JsonText;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.files.FileChecks;

@@ -7,9 +7,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.paddock.server.admin.http.JsonText;
 import io.paddock.server.journal.story.ServerReport;
 import io.paddock.server.journal.story.Story;
+import io.paddock.server.json.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

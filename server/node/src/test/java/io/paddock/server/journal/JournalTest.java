@@ -6,12 +6,12 @@ import static io.paddock.server.journal.SampleEvents.SESSION;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.admin.http.JsonText;
 import io.paddock.server.journal.ServerEvent.Dropped;
 import io.paddock.server.journal.ServerEvent.Paused;
 import io.paddock.server.journal.ServerEvent.Started;
 import io.paddock.server.journal.SessionEvent.Connected;
 import io.paddock.server.journal.SessionEvent.Expired;
+import io.paddock.server.json.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -77,8 +77,8 @@ class ArchitectureTest {
             peerport   -> space zab election ensemble storage auth tls buffers descriptors config metrics
             json       ->
             journal    -> session json
-            admin      -> access policy read journal storage tree space export ensemble zab replica session.password tls descriptors config metrics
-            export     -> tree
+            admin      -> access policy read journal json storage tree space export ensemble zab replica session.password tls descriptors config metrics
+            export     -> tree json
             """;
 
     private static final String TOOLS = """

@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.paddock.server.admin.BudgetedMap;
+import io.paddock.server.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.paddock.server.command.history;
 
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
-import io.paddock.server.admin.http.JsonText;
+import io.paddock.server.json.JsonText;
 import io.paddock.server.remote.AdminClient;
 import io.paddock.server.remote.Messages;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.paddock.server.command.terminal;
 
 import io.paddock.client.cli.output.Printable;
-import io.paddock.server.admin.http.JsonText;
+import io.paddock.server.json.JsonText;
 import io.paddock.server.toolkit.Progress;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;

@@ -1,6 +1,5 @@
-package io.paddock.server.admin.http;
+package io.paddock.server.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -14,12 +13,10 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 
 /**
- * Writes responses as JSON. People read them too, so the layout is the same as in ZooKeeper. A long response is read in chunks, by one
- * thread at a time.
+ * Writes maps as JSON. People read the responses of the AdminServer too, so the layout is the same as in ZooKeeper. A long text is read
+ * in chunks, by one thread at a time.
  */
 public final class JsonText implements Iterator<String> {
-
-    private static final JsonFactory FACTORY = new JsonFactory();
 
     private final StringWriter out = new StringWriter();
     private final JsonGenerator json;
@@ -31,7 +28,7 @@ public final class JsonText implements Iterator<String> {
     private JsonText(Map<String, ?> fields, boolean pretty, int chunkChars) {
         this.chunkChars = chunkChars;
         try {
-            json = FACTORY.createGenerator(out);
+            json = Jackson.FACTORY.createGenerator(out);
             if (pretty) {
                 DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
                 printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
@@ -44,7 +41,7 @@ public final class JsonText implements Iterator<String> {
     }
 
     /** Returns pretty-printed JSON. The values may be strings, numbers, booleans, null, and collections and maps of these. */
-    static String of(Map<String, ?> fields) {
+    public static String of(Map<String, ?> fields) {
         return new JsonText(fields, true, Integer.MAX_VALUE).next();
     }
 
@@ -54,7 +51,7 @@ public final class JsonText implements Iterator<String> {
     }
 
     /** Like {@link #of}, but in chunks. Each chunk except the last has at least {@code chunkChars} characters. */
-    static JsonText inChunks(Map<String, ?> fields, int chunkChars) {
+    public static JsonText inChunks(Map<String, ?> fields, int chunkChars) {
         return new JsonText(fields, true, chunkChars);
     }
 
