@@ -83,13 +83,7 @@ public final class SnapshotSummary {
     }
 
     private static String jsonLine(Outline tree, int node, String path) {
-        return Json.line(json -> {
-            json.setHighestNonEscapedChar('~'); // ASCII output is the same in every locale.
-            json.writeStartObject();
-            json.writeStringField("path", path);
-            json.writeNumberField("descendants", tree.descendants(node));
-            json.writeNumberField("bytes", tree.bytes(node));
-            json.writeEndObject();
-        });
+        record Subtree(String path, long descendants, long bytes) {}
+        return Json.asciiLine(new Subtree(path, tree.descendants(node), tree.bytes(node)));
     }
 }

@@ -1,13 +1,11 @@
 package io.paddock.client.cli.access;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.NodeAcl;
-import io.paddock.client.cli.output.Json;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.Acl;
-import java.io.IOException;
 
 /** The access control list of a znode: two lines per entry, as scripts know it, or with {@code plain} one. */
 record AclView(String path, NodeAcl acl, boolean plain, boolean withStat) implements View {
@@ -32,14 +30,9 @@ record AclView(String path, NodeAcl acl, boolean plain, boolean withStat) implem
     }
 
     @Override
-    public void json(JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("path", path);
-        json.writeFieldName("acl");
-        Json.strings(json, acl.acl().stream().map(AclText::entry).toList());
-        if (withStat) {
-            StatView.writeFields(json, acl.stat());
-        }
-        json.writeEndObject();
+    public Object json() {
+        return Fields.of("path", path)
+                .and("acl", acl.acl().stream().map(AclText::entry).toList())
+                .andStat(withStat ? acl.stat() : null);
     }
 }

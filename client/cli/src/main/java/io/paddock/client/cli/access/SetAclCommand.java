@@ -6,6 +6,7 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.subtree.Step;
@@ -60,11 +61,9 @@ public final class SetAclCommand implements Command {
                 in.output()
                         .show(new Message(
                                 "KeeperErrorCode = " + ErrorTexts.name(e) + " for " + step.path() + separator(in),
-                                json -> {
-                                    json.writeStringField("path", step.path());
-                                    json.writeStringField("error", ErrorTexts.name(e));
-                                    json.writeNumberField("code", e.code());
-                                }));
+                                Fields.of("path", step.path())
+                                        .and("error", ErrorTexts.name(e))
+                                        .and("code", e.code())));
             }
             return true;
         });

@@ -1,13 +1,11 @@
 package io.paddock.client.cli.access;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.AuthId;
-import java.io.IOException;
 import java.util.List;
 
 /** {@code whoami}. */
@@ -28,15 +26,9 @@ public final class WhoAmICommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartArray();
-            for (AuthId id : ids) {
-                json.writeStartObject();
-                json.writeStringField("scheme", id.scheme());
-                json.writeStringField("user", id.id());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
+        public Object json() {
+            record Identity(String scheme, String user) {}
+            return ids.stream().map(id -> new Identity(id.scheme(), id.id())).toList();
         }
     }
 

@@ -1,12 +1,10 @@
 package io.paddock.client.cli.command;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.ClientException;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.ErrorCode;
-import java.io.IOException;
 
 /** Says why a command did not succeed, on standard error: a line that scripts know, and on a terminal one with advice. */
 public final class Failures {
@@ -22,7 +20,7 @@ public final class Failures {
      * @param message what people read, and scripts know
      * @param hint what to try; null for none
      */
-    private record Failure(String name, Integer code, String path, String message, String hint) implements View {
+    private record Failure(String error, Integer code, String path, String message, String hint) implements View {
 
         @Override
         public String text(Style style) {
@@ -30,18 +28,8 @@ public final class Failures {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartObject();
-            json.writeStringField("error", name);
-            if (code == null) {
-                json.writeNullField("code");
-            } else {
-                json.writeNumberField("code", code);
-            }
-            json.writeStringField("path", path);
-            json.writeStringField("message", message);
-            json.writeStringField("hint", hint);
-            json.writeEndObject();
+        public Object json() {
+            return this;
         }
     }
 

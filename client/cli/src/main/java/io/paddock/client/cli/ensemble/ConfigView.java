@@ -1,12 +1,11 @@
 package io.paddock.client.cli.ensemble;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.Client;
 import io.paddock.client.NodeData;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
-import java.io.IOException;
 import java.util.List;
 
 /**
@@ -25,19 +24,11 @@ record ConfigView(NodeData config, String heading, boolean clientView, boolean w
     }
 
     @Override
-    public void json(JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("path", Client.CONFIG_PATH);
-        json.writeStringField("version", version());
-        json.writeArrayFieldStart("servers");
-        for (String line : servers()) {
-            json.writeString(line);
-        }
-        json.writeEndArray();
-        if (withStat) {
-            StatView.writeFields(json, config.stat());
-        }
-        json.writeEndObject();
+    public Object json() {
+        return Fields.of("path", Client.CONFIG_PATH)
+                .and("version", version())
+                .and("servers", servers())
+                .andStat(withStat ? config.stat() : null);
     }
 
     private List<String> servers() {

@@ -1,19 +1,17 @@
 package io.paddock.client.cli.nodes;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.Children;
 import io.paddock.client.NodeData;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 import io.paddock.client.cli.output.Output;
-import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.client.cli.subtree.ChildStats;
 import io.paddock.client.cli.subtree.Siblings;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.common.Stat;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -50,11 +48,8 @@ final class ChildTable {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartObject();
-            json.writeStringField("name", name);
-            StatView.writeFields(json, stat);
-            json.writeEndObject();
+        public Object json() {
+            return Fields.of("name", name).andStat(stat);
         }
     }
 
@@ -83,14 +78,10 @@ final class ChildTable {
             }
         }
         if (output.isJson()) {
-            output.show(new Message("", json -> {
-                json.writeStringField("path", path);
-                json.writeArrayFieldStart("children");
-                for (Row row : kept) {
-                    row.json(json);
-                }
-                json.writeEndArray();
-            }));
+            output.show(new Message(
+                    "",
+                    Fields.of("path", path)
+                            .and("children", kept.stream().map(Row::json).toList())));
         }
     }
 }

@@ -1,12 +1,10 @@
 package io.paddock.client.cli.nodes;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.Children;
-import io.paddock.client.cli.output.Json;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,15 +18,8 @@ record ChildrenView(String path, Children children, boolean column, boolean with
     }
 
     @Override
-    public void json(JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("path", path);
-        json.writeFieldName("children");
-        Json.strings(json, sorted());
-        if (withStat) {
-            StatView.writeFields(json, children.stat());
-        }
-        json.writeEndObject();
+    public Object json() {
+        return Fields.of("path", path).and("children", sorted()).andStat(withStat ? children.stat() : null);
     }
 
     private List<String> sorted() {

@@ -1,9 +1,7 @@
 package io.paddock.client.cli.nodes;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
-import java.io.IOException;
 
 /** How many znodes are below a path. */
 record CountView(String path, int count) implements View {
@@ -14,10 +12,7 @@ record CountView(String path, int count) implements View {
     }
 
     @Override
-    public void json(JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("path", path);
-        json.writeNumberField("count", count);
-        json.writeEndObject();
+    public Object json() {
+        return this;
     }
 }

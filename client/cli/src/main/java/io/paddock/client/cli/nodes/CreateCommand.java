@@ -1,6 +1,5 @@
 package io.paddock.client.cli.nodes;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.ClientException;
 import io.paddock.client.Created;
 import io.paddock.client.NewNode;
@@ -14,7 +13,6 @@ import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -44,10 +42,8 @@ public final class CreateCommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartObject();
-            json.writeStringField("path", created.path());
-            json.writeEndObject();
+        public Object json() {
+            return new PathView(created.path());
         }
     }
 

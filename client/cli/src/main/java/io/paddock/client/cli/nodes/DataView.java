@@ -1,11 +1,10 @@
 package io.paddock.client.cli.nodes;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.NodeData;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -21,24 +20,15 @@ record DataView(String path, NodeData node, DataForm form, boolean withStat) imp
     }
 
     @Override
-    public void json(JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("path", path);
-        writeData(json, node.data(), form == DataForm.BASE64);
-        StatView.writeFields(json, node.stat());
-        json.writeEndObject();
-    }
-
-    private static void writeData(JsonGenerator json, byte[] data, boolean asBase64) throws IOException {
-        String text = data == null || asBase64 ? null : DataForm.harmlessText(data);
-        if (data == null) {
-            json.writeNullField("data");
-        } else if (text != null) {
-            json.writeStringField("data", text);
-            json.writeStringField("encoding", "utf-8");
-        } else {
-            json.writeStringField("data", Base64.getEncoder().encodeToString(data));
-            json.writeStringField("encoding", "base64");
+    public Object json() {
+        byte[] data = node.data();
+        String text = data == null || form == DataForm.BASE64 ? null : DataForm.harmlessText(data);
+        Fields fields = Fields.of("path", path).and("data", text);
+        if (text != null) {
+            fields.and("encoding", "utf-8");
+        } else if (data != null) {
+            fields.and("data", Base64.getEncoder().encodeToString(data)).and("encoding", "base64");
         }
+        return fields.andStat(node.stat());
     }
 }

@@ -1,14 +1,11 @@
 package io.paddock.client.cli.nodes;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
-import io.paddock.client.cli.output.Json;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
-import java.io.IOException;
 import java.util.List;
 
 /** {@code getEphemerals}. */
@@ -27,8 +24,8 @@ public final class GetEphemeralsCommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            Json.strings(json, paths);
+        public Object json() {
+            return paths;
         }
     }
 

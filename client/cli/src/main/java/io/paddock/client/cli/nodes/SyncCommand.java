@@ -5,6 +5,7 @@ import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 
 /** {@code sync}. */
@@ -33,10 +34,9 @@ public final class SyncCommand implements Command {
     }
 
     private static void show(Invocation in, String path, String text, int code) {
-        in.output().show(new Message(text + "\n", json -> {
-            json.writeStringField("path", path);
-            json.writeBooleanField("ok", code == 0);
-            json.writeNumberField("code", code);
-        }));
+        in.output()
+                .show(new Message(
+                        text + "\n",
+                        Fields.of("path", path).and("ok", code == 0).and("code", code)));
     }
 }

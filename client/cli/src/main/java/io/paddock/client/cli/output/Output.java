@@ -66,7 +66,7 @@ public final class Output {
     }
 
     private String formed(View view) {
-        return isJson() ? Json.line(view::json) : view.text(style);
+        return isJson() ? Json.line(view.json()) : view.text(style);
     }
 
     /** A line that has no other form. */
@@ -81,14 +81,7 @@ public final class Output {
 
     /** A line for standard error. As JSON it is a warning: what ends a command has a form of its own. */
     public void error(String line) {
-        err(
-                isJson()
-                        ? Json.line(json -> {
-                            json.writeStartObject();
-                            json.writeStringField("warning", line);
-                            json.writeEndObject();
-                        })
-                        : line + "\n");
+        err(isJson() ? Json.line(Fields.of("warning", line)) : line + "\n");
     }
 
     /** What a command ends with that did not succeed, in both forms. */

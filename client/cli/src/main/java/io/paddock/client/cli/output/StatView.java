@@ -1,8 +1,6 @@
 package io.paddock.client.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.common.Stat;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -35,28 +33,8 @@ public record StatView(String path, Stat stat) implements View {
     }
 
     @Override
-    public void json(JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        if (path != null) {
-            json.writeStringField("path", path);
-        }
-        writeFields(json, stat);
-        json.writeEndObject();
-    }
-
-    /** The fields of a stat inside an object: zxids and the owner in hex, times in ms since 1970. */
-    public static void writeFields(JsonGenerator json, Stat stat) throws IOException {
-        json.writeStringField("czxid", Hex.number(stat.czxid()));
-        json.writeNumberField("ctime", stat.ctime());
-        json.writeStringField("mzxid", Hex.number(stat.mzxid()));
-        json.writeNumberField("mtime", stat.mtime());
-        json.writeStringField("pzxid", Hex.number(stat.pzxid()));
-        json.writeNumberField("cversion", stat.cversion());
-        json.writeNumberField("version", stat.version());
-        json.writeNumberField("aversion", stat.aversion());
-        json.writeStringField("ephemeralOwner", Hex.number(stat.ephemeralOwner()));
-        json.writeNumberField("dataLength", stat.dataLength());
-        json.writeNumberField("numChildren", stat.numChildren());
+    public Object json() {
+        return (path == null ? new Fields() : Fields.of("path", path)).andStat(stat);
     }
 
     private static String date(long ms) {

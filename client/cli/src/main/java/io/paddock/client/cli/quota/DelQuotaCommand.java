@@ -9,6 +9,7 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.PathCheck;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 import java.util.Optional;
 
@@ -40,7 +41,7 @@ public final class DelQuotaCommand implements Command {
         } catch (RefusedException.NoNode e) {
             // Not a failure to scripts: specification, cli 7.3.
             String text = "Quota does not exist for " + path;
-            in.output().show(new Message(text + "\n", json -> json.writeStringField("warning", text)));
+            in.output().show(new Message(text + "\n", Fields.of("warning", text)));
             return;
         }
         Optional<String> option =

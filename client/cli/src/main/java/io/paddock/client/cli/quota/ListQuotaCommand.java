@@ -1,15 +1,14 @@
 package io.paddock.client.cli.quota;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.PathCheck;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
-import java.io.IOException;
 
 /** {@code listquota}. */
 public final class ListQuotaCommand implements Command {
@@ -27,20 +26,14 @@ public final class ListQuotaCommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartObject();
-            json.writeStringField("path", path);
-            json.writeObjectFieldStart("limits");
-            json.writeNumberField("count", limits.count());
-            json.writeNumberField("bytes", limits.bytes());
-            json.writeNumberField("hardCount", limits.hard().getOrDefault(QuotaText.COUNT_HARD, -1L));
-            json.writeNumberField("hardBytes", limits.hard().getOrDefault(QuotaText.BYTES_HARD, -1L));
-            json.writeEndObject();
-            json.writeObjectFieldStart("usage");
-            json.writeNumberField("count", usage.count());
-            json.writeNumberField("bytes", usage.bytes());
-            json.writeEndObject();
-            json.writeEndObject();
+        public Object json() {
+            record Limits(long count, long bytes, long hardCount, long hardBytes) {}
+            record Usage(long count, long bytes) {}
+            long hardCount = limits.hard().getOrDefault(QuotaText.COUNT_HARD, -1L);
+            long hardBytes = limits.hard().getOrDefault(QuotaText.BYTES_HARD, -1L);
+            return Fields.of("path", path)
+                    .and("limits", new Limits(limits.count(), limits.bytes(), hardCount, hardBytes))
+                    .and("usage", new Usage(usage.count(), usage.bytes()));
         }
     }
 

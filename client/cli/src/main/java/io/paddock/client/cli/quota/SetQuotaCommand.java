@@ -10,6 +10,7 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.PathCheck;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 import io.paddock.client.cli.subtree.Walk;
 import java.util.List;
@@ -137,6 +138,6 @@ public final class SetQuotaCommand implements Command {
 
     private static void warn(Invocation in, String what, long existing) {
         String text = "[Warning]: the " + what + " quota you create is less than the existing " + what + ":" + existing;
-        in.output().show(new Message(text + "\n", json -> json.writeStringField("warning", text)));
+        in.output().show(new Message(text + "\n", Fields.of("warning", text)));
     }
 }

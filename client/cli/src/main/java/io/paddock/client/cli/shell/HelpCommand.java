@@ -1,15 +1,13 @@
 package io.paddock.client.cli.shell;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.OptionTable;
-import io.paddock.client.cli.output.Json;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.cli.Option;
@@ -84,19 +82,11 @@ final class HelpCommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartObject();
-            json.writeStringField("name", spec.name());
-            json.writeStringField("usage", spec.usage().strip());
-            json.writeStringField("summary", spec.summary());
-            json.writeObjectFieldStart("options");
-            for (Option option : optionsOf(spec)) {
-                json.writeStringField(OptionTable.head(option), option.getDescription());
-            }
-            json.writeEndObject();
-            json.writeFieldName("examples");
-            Json.strings(json, spec.examples());
-            json.writeEndObject();
+        public Object json() {
+            record Page(String name, String usage, String summary, Fields options, List<String> examples) {}
+            Fields options = new Fields();
+            optionsOf(spec).forEach(option -> options.and(OptionTable.head(option), option.getDescription()));
+            return new Page(spec.name(), spec.usage().strip(), spec.summary(), options, spec.examples());
         }
     }
 

@@ -5,6 +5,7 @@ import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.line.LineHistory;
 import io.paddock.client.cli.line.PasswordDetector;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 
 /** {@code history}. */
@@ -31,10 +32,10 @@ final class HistoryCommand implements Command {
     public void run(Invocation in) {
         for (LineHistory.Entry entry : shell.history().shown()) {
             String line = shell.isInteractive() ? withoutPassword(entry.line()) : entry.line();
-            in.output().show(new Message(entry.number() + " - " + line + "\n", json -> {
-                json.writeNumberField("number", entry.number());
-                json.writeStringField("line", line);
-            }));
+            in.output()
+                    .show(new Message(
+                            entry.number() + " - " + line + "\n",
+                            Fields.of("number", entry.number()).and("line", line)));
         }
     }
 

@@ -1,14 +1,13 @@
 package io.paddock.client.cli.shell;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.SessionInfo;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Hex;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
-import java.io.IOException;
 import java.util.Optional;
 
 /** {@code status}: where the shell is connected, and how far away that is. */
@@ -40,15 +39,13 @@ final class StatusCommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartObject();
-            json.writeStringField("state", state);
-            json.writeStringField("server", server());
-            json.writeStringField("session", Hex.number(session.id()));
-            json.writeNumberField("timeoutMs", session.timeout().toMillis());
-            json.writeStringField("lastZxid", Hex.number(session.lastZxid()));
-            json.writeNumberField("roundTripMs", roundTripMs);
-            json.writeEndObject();
+        public Object json() {
+            return Fields.of("state", state)
+                    .and("server", server())
+                    .and("session", Hex.number(session.id()))
+                    .and("timeoutMs", session.timeout().toMillis())
+                    .and("lastZxid", Hex.number(session.lastZxid()))
+                    .and("roundTripMs", roundTripMs);
         }
     }
 

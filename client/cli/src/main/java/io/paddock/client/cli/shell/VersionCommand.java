@@ -4,6 +4,7 @@ import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.UsageFailure;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,10 +38,7 @@ final class VersionCommand implements Command {
         String built = build.getProperty("built");
         in.output()
                 .show(new Message(
-                        "ZooKeeper CLI version: " + release + "-" + revision + ", built on " + built + "\n", json -> {
-                            json.writeStringField("version", release);
-                            json.writeStringField("revision", revision);
-                            json.writeStringField("built", built);
-                        }));
+                        "ZooKeeper CLI version: " + release + "-" + revision + ", built on " + built + "\n",
+                        Fields.of("version", release).and("revision", revision).and("built", built)));
     }
 }

@@ -1,6 +1,5 @@
 package io.paddock.client.cli.subtree;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
@@ -10,7 +9,6 @@ import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.client.compound.SubtreeWalk;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
@@ -47,12 +45,9 @@ public final class DuCommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartObject();
-            json.writeStringField("path", path);
-            json.writeNumberField("bytes", bytes);
-            json.writeNumberField("nodes", nodes);
-            json.writeEndObject();
+        public Object json() {
+            record Size(String path, long bytes, long nodes) {}
+            return new Size(path, bytes, nodes);
         }
     }
 

@@ -5,6 +5,7 @@ import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.OutputTarget;
@@ -152,15 +153,15 @@ public final class ExportCommand implements Command {
         boolean dry = in.has("dry-run");
         String text =
                 (dry ? "Would export " : "Exported ") + run.summary() + " of " + root + " to " + in.word(1) + "\n";
-        return new Message(text, json -> {
-            json.writeStringField("root", root);
-            json.writeStringField("file", in.word(1));
-            json.writeBooleanField("dryRun", dry);
-            json.writeNumberField("nodes", run.nodes());
-            json.writeNumberField("bytes", run.bytes());
-            json.writeNumberField("reused", run.reused());
-            json.writeNumberField("masked", run.masked());
-            json.writeNumberField("refused", run.refused());
-        });
+        return new Message(
+                text,
+                Fields.of("root", root)
+                        .and("file", in.word(1))
+                        .and("dryRun", dry)
+                        .and("nodes", run.nodes())
+                        .and("bytes", run.bytes())
+                        .and("reused", run.reused())
+                        .and("masked", run.masked())
+                        .and("refused", run.refused()));
     }
 }

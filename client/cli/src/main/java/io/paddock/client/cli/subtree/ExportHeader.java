@@ -2,8 +2,10 @@ package io.paddock.client.cli.subtree;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Json;
 import java.io.IOException;
+import java.io.StringReader;
 
 /**
  * The first line of an export, by which an import knows it: {@code {"export":1,"root":"/app"}}.
@@ -21,18 +23,13 @@ record ExportHeader(String root, int parentSequence, String gapAfter) {
     }
 
     String line() {
-        return Json.line(json -> {
-            json.writeStartObject();
-            json.writeNumberField("export", VERSION);
-            json.writeStringField("root", root);
-            json.writeEndObject();
-        });
+        return Json.line(Fields.of("export", VERSION).and("root", root));
     }
 
     /** @throws IOException if the line is no such thing */
     static ExportHeader parse(String line) throws IOException {
-        try {
-            return Json.read(line == null ? "" : line, ExportHeader::read);
+        try (JsonParser json = Json.parser(new StringReader(line == null ? "" : line))) {
+            return read(json);
         } catch (IOException e) {
             throw new IOException("its first line is not a supported export header", e);
         }

@@ -1,8 +1,10 @@
 package io.paddock.client.cli.subtree;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.paddock.client.NewNode;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Hex;
 import io.paddock.client.cli.output.Json;
 import io.paddock.common.Acl;
@@ -10,6 +12,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.Stat;
 import io.paddock.common.protocol.RaiseVersions;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -96,49 +99,35 @@ record ExportedNode(
 
     String line() {
         String text = textOrNull(data);
-        return Json.line(json -> {
-            json.writeStartObject();
-            json.writeStringField("path", path);
-            if (data == null) {
-                json.writeNullField("data");
-            } else if (text != null) {
-                json.writeStringField("data", text);
-            } else {
-                json.writeStringField("data", Base64.getEncoder().encodeToString(data));
-                json.writeStringField("encoding", "base64");
-            }
-            if (edition != null) {
-                json.writeStringField("mzxid", Hex.number(edition.mzxid));
-                json.writeNumberField("aclVersion", edition.aclVersion);
-                json.writeNumberField("ctime", edition.ctime);
-                json.writeNumberField("mtime", edition.mtime);
-            }
-            if (numbers != null) {
-                json.writeNumberField("dataVersion", numbers.dataVersion);
-                json.writeNumberField("nextSequence", numbers.nextSequence);
-            }
-            if (ephemeral) {
-                json.writeBooleanField("ephemeral", true);
-            }
-            json.writeArrayFieldStart("acl");
-            for (Acl entry : acl) {
-                json.writeStartObject();
-                json.writeStringField("scheme", entry.id().scheme());
-                json.writeStringField("id", entry.id().id());
-                json.writeNumberField("perms", entry.perms());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        });
+        Fields fields = Fields.of("path", path).and("data", text);
+        if (data != null && text == null) {
+            fields.and("data", Base64.getEncoder().encodeToString(data)).and("encoding", "base64");
+        }
+        if (edition != null) {
+            fields.and("mzxid", Hex.number(edition.mzxid)).and("aclVersion", edition.aclVersion);
+            fields.and("ctime", edition.ctime).and("mtime", edition.mtime);
+        }
+        if (numbers != null) {
+            fields.and("dataVersion", numbers.dataVersion).and("nextSequence", numbers.nextSequence);
+        }
+        if (ephemeral) {
+            fields.and("ephemeral", true);
+        }
+        record Entry(String scheme, String id, int perms) {}
+        List<Entry> entries = acl.stream()
+                .map(entry -> new Entry(entry.id().scheme(), entry.id().id(), entry.perms()))
+                .toList();
+        return Json.line(fields.and("acl", entries));
     }
 
     /** @throws IOException if the line is no such thing; the message says why */
     static ExportedNode parse(String line) throws IOException {
-        return Json.read(line, json -> {
+        try (JsonParser json = Json.parser(new StringReader(line))) {
             json.nextToken();
             return read(json, () -> 1);
-        });
+        } catch (JsonProcessingException e) {
+            throw new IOException(e.getOriginalMessage(), e);
+        }
     }
 
     /** Reads the value that starts at the current token. It ignores unknown fields, except a misspelling that would store wrong data. */

@@ -1,6 +1,5 @@
 package io.paddock.client.cli.subtree;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.Children;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.Command;
@@ -13,7 +12,6 @@ import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.Stat;
-import java.io.IOException;
 
 /** {@code find}: the znodes of a subtree with a name, an owner or an age. */
 public final class FindCommand implements Command {
@@ -39,8 +37,8 @@ public final class FindCommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            new StatView(path, stat).json(json);
+        public Object json() {
+            return new StatView(path, stat).json();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.client.cli.subtree;
 
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,15 +67,15 @@ final class ImportCounts {
                 + (failures > 0 ? ", " + failures + " refused" : "")
                 + (unanswered > 0 ? ", " + unanswered + " without an answer" : "")
                 + "\n";
-        return new Message(text, json -> {
-            json.writeBooleanField("dryRun", dry);
-            json.writeNumberField("created", created);
-            json.writeNumberField("replaced", replaced);
-            json.writeNumberField("same", same);
-            json.writeNumberField("ephemerals", ephemerals);
-            json.writeNumberField("refused", failures);
-            json.writeNumberField("unanswered", unanswered);
-            json.writeBooleanField("numbersMayRepeat", numberWarnings > 0);
-        });
+        return new Message(
+                text,
+                Fields.of("dryRun", dry)
+                        .and("created", created)
+                        .and("replaced", replaced)
+                        .and("same", same)
+                        .and("ephemerals", ephemerals)
+                        .and("refused", failures)
+                        .and("unanswered", unanswered)
+                        .and("numbersMayRepeat", numberWarnings > 0));
     }
 }

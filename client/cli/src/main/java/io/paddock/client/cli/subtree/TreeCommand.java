@@ -1,6 +1,5 @@
 package io.paddock.client.cli.subtree;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.Children;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.Command;
@@ -8,12 +7,11 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.UnreadableZnodes;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Output;
-import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.Stat;
-import java.io.IOException;
 
 /** {@code tree}: a subtree as a drawing, each znode with its size. */
 public final class TreeCommand implements Command {
@@ -54,12 +52,8 @@ public final class TreeCommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartObject();
-            json.writeStringField("path", step.path());
-            json.writeNumberField("depth", step.depth());
-            StatView.writeFields(json, stat);
-            json.writeEndObject();
+        public Object json() {
+            return Fields.of("path", step.path()).and("depth", step.depth()).andStat(stat);
         }
     }
 

@@ -4,6 +4,7 @@ import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.connection.EventPrinter;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 
 /** {@code printwatches}. */
@@ -27,7 +28,7 @@ public final class PrintWatchesCommand implements Command {
             in.output()
                     .show(new Message(
                             "printwatches is " + (events.isEnabled() ? "on" : "off") + "\n",
-                            json -> json.writeBooleanField("printwatches", events.isEnabled())));
+                            Fields.of("printwatches", events.isEnabled())));
         } else {
             events.setEnabled(in.word(0).equals("on"));
         }

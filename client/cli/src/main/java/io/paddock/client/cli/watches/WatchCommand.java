@@ -1,6 +1,5 @@
 package io.paddock.client.cli.watches;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.Client;
 import io.paddock.client.Watch;
 import io.paddock.client.WatchEvent;
@@ -14,7 +13,6 @@ import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.protocol.AddWatchMode;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -51,13 +49,9 @@ public final class WatchCommand implements Command {
         }
 
         @Override
-        public void json(JsonGenerator json) throws IOException {
-            json.writeStartObject();
-            json.writeNumberField("time", time.toEpochMilli());
-            json.writeStringField("kind", event.kind().name());
-            json.writeStringField("path", event.path());
-            json.writeStringField("zxid", Hex.number(event.zxid()));
-            json.writeEndObject();
+        public Object json() {
+            record Event(long time, String kind, String path, String zxid) {}
+            return new Event(time.toEpochMilli(), event.kind().name(), event.path(), Hex.number(event.zxid()));
         }
     }
 

@@ -32,7 +32,7 @@ class OutputTest {
     }
 
     private static void show(Output output) {
-        output.show(new Message("name \u001b[2J\n", json -> json.writeStringField("name", "\u001b[2J")));
+        output.show(new Message("name \u001b[2J\n", Fields.of("name", "\u001b[2J")));
         output.error("error \u001b[2J");
         output.hint("hint");
         output.flush();

@@ -1,7 +1,7 @@
 package io.paddock.server.command.terminal;
 
+import io.paddock.client.cli.output.Json;
 import io.paddock.client.cli.output.Printable;
-import io.paddock.server.json.JsonText;
 import io.paddock.server.toolkit.Progress;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -108,9 +108,9 @@ public final class Terminal {
         write((escape(line) + "\n").getBytes(charset));
     }
 
-    /** Prints one line of JSON, always in UTF-8. The values are strings, numbers, booleans, null, collections and maps. */
-    public void json(Map<String, ?> fields) {
-        write((escape(JsonText.compact(fields)) + "\n").getBytes(StandardCharsets.UTF_8));
+    /** Prints one line of JSON, always in UTF-8. The value is a record or a map. */
+    public void json(Object value) {
+        write((escape(Json.line(value).stripTrailing()) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Does nothing unless standard output is a terminal. */

@@ -1,62 +1,36 @@
 package io.paddock.server.doctor.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
+import io.paddock.client.cli.output.Json;
+import java.util.List;
 import java.util.Map;
 
 /** Formats a report for scripts, as one JSON object in ASCII. */
 public final class ReportJson {
 
+    private record Document(
+            String target,
+            int exitCode,
+            List<String> summary,
+            Map<String, Long> figures,
+            List<Found> findings,
+            List<NotChecked> notChecked) {}
+
+    private record Found(String severity, String check, String subject, String message, String remedy) {}
+
+    private record NotChecked(String check, String subject, String message, String remedy) {}
+
     private ReportJson() {}
 
     public static String of(Report report) {
-        StringWriter text = new StringWriter();
-        JsonFactory factory =
-                JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
-        try (JsonGenerator json = factory.createGenerator(text).useDefaultPrettyPrinter()) {
-            json.writeStartObject();
-            json.writeStringField("target", report.target());
-            json.writeNumberField("exitCode", report.exitCode());
-            json.writeArrayFieldStart("summary");
-            for (String sentence : report.summary()) {
-                json.writeString(sentence);
-            }
-            json.writeEndArray();
-            json.writeObjectFieldStart("figures");
-            for (Map.Entry<String, Long> figure : report.figures().entrySet()) {
-                json.writeNumberField(figure.getKey(), figure.getValue());
-            }
-            json.writeEndObject();
-            json.writeArrayFieldStart("findings");
-            for (Finding finding : report.findings()) {
-                json.writeStartObject();
-                json.writeStringField("severity", finding.severity().id());
-                writeRest(json, finding.check(), finding.subject(), finding.message(), finding.remedy());
-            }
-            json.writeEndArray();
-            json.writeArrayFieldStart("notChecked");
-            for (Report.Skipped skipped : report.skipped()) {
-                json.writeStartObject();
-                writeRest(json, skipped.check(), skipped.subject(), skipped.reason(), skipped.remedy());
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return text + "\n";
-    }
-
-    private static void writeRest(JsonGenerator json, Check check, String subject, String message, String remedy)
-            throws IOException {
-        json.writeStringField("check", check.id());
-        json.writeStringField("subject", subject);
-        json.writeStringField("message", message);
-        json.writeStringField("remedy", remedy);
-        json.writeEndObject();
+        List<Found> findings = report.findings().stream()
+                .map(each -> new Found(
+                        each.severity().id(), each.check().id(), each.subject(), each.message(), each.remedy()))
+                .toList();
+        List<NotChecked> skipped = report.skipped().stream()
+                .map(each -> new NotChecked(each.check().id(), each.subject(), each.reason(), each.remedy()))
+                .toList();
+        return Json.text(
+                new Document(report.target(), report.exitCode(), report.summary(), report.figures(), findings, skipped),
+                json -> json.setHighestNonEscapedChar(0x7f).useDefaultPrettyPrinter());
     }
 }
