@@ -2,6 +2,7 @@ package io.paddock.server.command.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.paddock.client.cli.output.Json;
 import io.paddock.server.admin.verdict.PolicyComparison;
 import io.paddock.server.command.access.Applications.Application;
 import io.paddock.server.command.servers.ServerOptions;
@@ -17,6 +18,7 @@ import io.paddock.server.remote.Messages;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -63,7 +65,9 @@ public final class AccessCommand implements Subcommand {
     @Option(names = "--json", description = "Print each server's response as JSON.")
     boolean json;
 
-    private final Map<String, Map<String, Object>> responses = new LinkedHashMap<>();
+    private final Map<String, Response> responses = new LinkedHashMap<>();
+    /** The responses as the servers sent them, for {@code --json}. */
+    private final Map<String, Map<String, Object>> sent = new LinkedHashMap<>();
     /** Informational messages. Unlike warnings, they do not change the exit code. */
     private final List<String> notes = new ArrayList<>();
 
@@ -85,11 +89,12 @@ public final class AccessCommand implements Subcommand {
             Messages.withoutRepeats(warnings).forEach(terminal::note);
             throw new IOException("No server has reported on an access policy. See docs/security/secure-ensemble.md.");
         }
-        fromAllResponses(response -> response.list("warnings", String.class))
+        fromAllResponses(Response::warnings)
                 .distinct()
                 .forEach(warning -> notes.add("Check the access policy, " + warning + "."));
-        List<Row> rows = rows("clients");
-        KnownZnodes znodes = new KnownZnodes(fromAllResponses(Response::znodes).toList());
+        List<Row> rows = rows(Response::clients);
+        KnownZnodes znodes = new KnownZnodes(
+                fromAllResponses(Response::znodes).map(Response.Znode::facts).toList());
         if (!draft) {
             warnings.addAll(znodes.unreliableParents(
                     fromAllResponses(Response::effectiveGrants).distinct().toList()));
@@ -98,13 +103,13 @@ public final class AccessCommand implements Subcommand {
             printDraft(terminal, applications, rows, znodes);
         } else if (json) {
             // Omit the grants and znodes, because scripts treat every path in this output as a refused request.
-            responses.values().forEach(fields -> fields.keySet().removeAll(Set.of("grants", "znodes")));
-            terminal.json(new TreeMap<>(Map.of("servers", responses, "warnings", warnings)));
+            sent.values().forEach(fields -> fields.keySet().removeAll(Set.of("grants", "znodes")));
+            terminal.json(new TreeMap<>(Map.of("servers", sent, "warnings", warnings)));
             notes.clear(); // The JSON already has these notes.
         } else if (question.isEmpty()) {
             printRefusals(terminal, rows);
         } else {
-            allResponses().forEach(response -> printDecision(terminal, response));
+            responses.forEach((server, response) -> printDecision(terminal, server, response));
         }
         // Print notes as comments, so that the draft is still a valid policy if standard error goes to the same file,
         // as with "ssh -t".
@@ -115,10 +120,11 @@ public final class AccessCommand implements Subcommand {
         // Ignore refused watch restores, because clients may restore watches before they authenticate. A watch that
         // still has no grant later is reported under another action.
         boolean hasRefusals = !draft && rows.stream().anyMatch(row -> !Applications.onlyRestoresWatches(row));
-        return hasRefusals || anyReports("allowed", false) || !warnings.isEmpty() ? Exit.WARNING : Exit.OK;
+        hasRefusals |= allResponses().anyMatch(response -> Boolean.FALSE.equals(response.allowed()));
+        return hasRefusals || !warnings.isEmpty() ? Exit.WARNING : Exit.OK;
     }
 
-    private void queryServers(Members members) throws InterruptedException {
+    private void queryServers(Members members) throws IOException, InterruptedException {
         StringBuilder query = new StringBuilder(draft ? "access?show=used" : "access?show=refused");
         query.append("&details=true");
         for (int i = 0; i < question.size(); i++) {
@@ -134,29 +140,27 @@ public final class AccessCommand implements Subcommand {
             } else if (result.value().get("fingerprint") == null) {
                 warnings.add("The result lacks " + name + ", which has no accessPolicyFile.");
             } else {
-                responses.put(name, new LinkedHashMap<>(result.value()));
+                responses.put(name, Json.bind(Response.class, result.value()));
+                sent.put(name, result.value());
             }
         }
-        if (anyReports("incomplete", true)) {
+        if (allResponses().anyMatch(Response::incomplete)) {
             warnings.add("The observations are incomplete: a server has seen more clients or paths than it can keep.");
         }
     }
 
-    private boolean anyReports(String field, Object value) {
-        return responses.values().stream().anyMatch(response -> value.equals(response.get(field)));
-    }
-
     private Stream<Response> allResponses() {
-        return responses.entrySet().stream().map(entry -> new Response(entry.getKey(), entry.getValue()));
+        return responses.values().stream();
     }
 
     private <T> Stream<T> fromAllResponses(Function<Response, List<T>> part) {
         return allResponses().map(part).flatMap(List::stream);
     }
 
-    private List<Row> rows(String table) {
+    private List<Row> rows(Function<Response, List<Response.Client>> table) {
         Map<String, Row> merged = new TreeMap<>();
-        fromAllResponses(response -> response.rows(table))
+        fromAllResponses(table)
+                .flatMap(Response.Client::rows)
                 .forEach(
                         row -> merged.merge(row.identities() + "\0" + row.path() + "\0" + row.below(), row, Row::plus));
         return List.copyOf(merged.values());
@@ -164,7 +168,7 @@ public final class AccessCommand implements Subcommand {
 
     /** Returns the identities of the clients whose startup a server has observed. */
     private Set<List<String>> started() {
-        return fromAllResponses(response -> response.clients("started")).collect(Collectors.toSet());
+        return fromAllResponses(Response::started).collect(Collectors.toSet());
     }
 
     private void noteClients(String text, Stream<List<String>> clients) {
@@ -199,15 +203,14 @@ public final class AccessCommand implements Subcommand {
                 .filter(row -> !base.isEnforced()
                         || base.audited().stream().anyMatch(identity -> Grant.appliesTo(identity, row.identities())))
                 .toList());
-        for (Response response : allResponses().toList()) {
-            Duration time = response.observed();
-            notes.add(response.server() + " has observed for " + time.toHours() + " h " + time.toMinutesPart() + " min "
-                    + time.toSecondsPart() + " s, since " + response.since() + ".");
-        }
+        responses.forEach((server, response) -> {
+            Duration time = Duration.ofMillis(response.now() - response.since());
+            notes.add(server + " has observed for " + time.toHours() + " h " + time.toMinutesPart() + " min "
+                    + time.toSecondsPart() + " s, since " + Instant.ofEpochMilli(response.since()) + ".");
+        });
         noteMissedStarts(Stream.concat(
                 audited.stream().flatMap(app -> app.clients().stream()),
-                fromAllResponses(response -> response.clients("connected"))
-                        .filter(client -> !applications.ignores(client))));
+                fromAllResponses(Response::connected).filter(client -> !applications.ignores(client))));
         Draft policy = new Draft(audited, CurrentPolicy.of(base, advice), znodes, started());
         terminal.rawOut()
                 .writeBytes(policy.text(notes, warnings, advice).getBytes(UTF_8)); // A policy is UTF-8 in every locale.
@@ -217,9 +220,8 @@ public final class AccessCommand implements Subcommand {
     }
 
     private void printRefusals(Terminal terminal, List<Row> rows) {
-        allResponses()
-                .forEach(response -> terminal.println(response.server() + ": mode " + response.text("mode")
-                        + ", policy " + response.text("fingerprint") + " since " + response.since()));
+        responses.forEach((server, response) -> terminal.println(server + ": mode " + response.mode() + ", policy "
+                + response.fingerprint() + " since " + Instant.ofEpochMilli(response.since())));
         Table table = new Table("CLIENT", "REFUSALS", "ACTIONS", "PATH").alignRight("REFUSALS");
         for (Row row : rows) {
             List<String> actions = row.actions().stream().map(Action::text).toList();
@@ -236,18 +238,18 @@ public final class AccessCommand implements Subcommand {
         noteClients(
                 "An audit line leaves these clients unrestricted",
                 fromAllResponses(Response::audited).map(List::of));
-        noteMissedStarts(fromAllResponses(response -> response.clients("connected")));
+        noteMissedStarts(fromAllResponses(Response::connected));
     }
 
     private Stream<List<String>> filtered(Action action) {
-        return rows("filtered").stream()
+        return rows(Response::filtered).stream()
                 .filter(row -> row.actions().contains(action))
                 .map(Row::identities);
     }
 
-    private static void printDecision(Terminal terminal, Response response) {
-        String verdict = Boolean.TRUE.equals(response.fields().get("allowed")) ? "allowed" : "refused";
-        String reason = switch (response.text("reason")) {
+    private static void printDecision(Terminal terminal, String server, Response response) {
+        String verdict = response.allowed() ? "allowed" : "refused";
+        String reason = switch (response.reason()) {
             case "network" -> "by the list of networks";
             case "super_user" -> "for a super user";
             case "public" -> "for every client";
@@ -255,9 +257,9 @@ public final class AccessCommand implements Subcommand {
             case "no_grant" -> "because no grant covers it";
             default -> "by a grant";
         };
-        terminal.println(response.server() + " (mode " + response.text("mode") + "): " + verdict + " " + reason);
-        for (Map<?, ?> rule : response.list("rules", Map.class)) {
-            terminal.println("  " + response.text("file") + ", line " + rule.get("line") + ": " + rule.get("text"));
+        terminal.println(server + " (mode " + response.mode() + "): " + verdict + " " + reason);
+        for (Response.Rule rule : response.rules()) {
+            terminal.println("  " + response.file() + ", line " + rule.line() + ": " + rule.text());
         }
     }
 }

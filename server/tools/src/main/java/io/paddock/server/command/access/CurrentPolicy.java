@@ -32,10 +32,9 @@ record CurrentPolicy(List<String> lines, List<Grant> grants) {
         Set<String> schemes =
                 identities(response).map(identity -> identity.split(":", 2)[0]).collect(Collectors.toSet());
         try {
-            String text = PolicyFile.text(Path.of(response.text("file")));
+            String text = PolicyFile.text(Path.of(response.file()));
             Policy policy = PolicyParser.parse(text, new AccessRules(AuthOptions.DEFAULT, schemes));
-            return policy.fingerprint().equals(response.text("fingerprint"))
-                            && policy.isEnforced() == response.isEnforced()
+            return policy.fingerprint().equals(response.fingerprint()) && policy.isEnforced() == response.isEnforced()
                     ? Optional.of(text.lines()
                             .filter(line -> !PolicyParser.isEnd(line))
                             .toList())
@@ -49,15 +48,17 @@ record CurrentPolicy(List<String> lines, List<Grant> grants) {
         if (identities(response).anyMatch(CurrentPolicy::lacksHash)) {
             String problem =
                     "The servers do not reveal the hashes in their policy, so the draft cannot keep the digest lines."
-                            + " Run this command on a server, as a user that can read " + response.text("file") + ".";
+                            + " Run this command on a server, as a user that can read " + response.file() + ".";
             if (response.isEnforced()) {
                 throw new IOException(problem);
             }
             warnings.add(problem);
         }
-        List<String> lines = new ArrayList<>(List.of("mode " + response.text("mode")));
-        response.list("networks", String.class).forEach(network -> lines.add("network " + network));
-        response.grants().forEach(grant -> lines.add((lacksHash(grant.identity()) ? "# " : "") + grant.line()));
+        List<String> lines = new ArrayList<>(List.of("mode " + response.mode()));
+        response.networks().forEach(network -> lines.add("network " + network));
+        response.grants().stream()
+                .map(Response.Granted::grant)
+                .forEach(grant -> lines.add((lacksHash(grant.identity()) ? "# " : "") + grant.line()));
         response.audited()
                 .forEach(identity ->
                         lines.add((lacksHash(identity) ? "# " : "") + "audit " + PolicyParser.quote(identity)));
@@ -65,7 +66,7 @@ record CurrentPolicy(List<String> lines, List<Grant> grants) {
     }
 
     private static Stream<String> identities(Response response) {
-        return Stream.concat(response.grants().stream().map(Grant::identity), response.audited().stream());
+        return Stream.concat(response.grants().stream().map(Response.Granted::identity), response.audited().stream());
     }
 
     private static boolean lacksHash(String identity) {

@@ -6,8 +6,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * Prints the text output of {@code paddock history}: one line for each transaction, followed by the znodes that it changed. Used by the
@@ -24,55 +22,56 @@ final class ChangeText {
     private static final List<String> OPEN_ACL = List.of("world:anyone:cdrwa");
 
     private final Terminal terminal;
-    private Object lastZxid;
+    private String lastZxid;
 
     ChangeText(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    static String time(Object ms) {
-        return TIME.format(Instant.ofEpochMilli(((Number) ms).longValue()));
+    static String time(long ms) {
+        return TIME.format(Instant.ofEpochMilli(ms));
     }
 
-    void print(Map<String, Object> change) {
-        if (!change.get("zxid").equals(lastZxid)) {
-            lastZxid = change.get("zxid");
+    void print(Page.Change change) {
+        if (!change.zxid().equals(lastZxid)) {
+            lastZxid = change.zxid();
             terminal.println(heading(change));
         }
-        if (change.get("deletes") instanceof Number deletes && deletes.longValue() > 1) {
-            String kind = Boolean.TRUE.equals(change.get("recursive")) ? "recursive, until " : "until ";
-            terminal.println("  delete " + deletes + " znodes in " + change.get("top") + "  (" + kind
-                    + time(change.get("last_time")) + ")");
+        if (change.deletes() > 1) {
+            String kind = change.recursive() ? "recursive, until " : "until ";
+            terminal.println("  delete " + change.deletes() + " znodes in " + change.top() + "  (" + kind
+                    + time(change.last_time()) + ")");
             return;
         }
-        terminal.println("  " + change.get("op") + " " + change.get("path") + details(change));
-        if (change.get("previous_acl") instanceof List<?> acl) {
-            printLines(List.of("-" + join(acl)));
+        terminal.println("  " + change.op() + " " + change.path() + details(change));
+        if (change.previous_acl() != null) {
+            printLines(List.of("-" + String.join(",", change.previous_acl())));
         }
-        if (change.get("acl") instanceof List<?> acl && !(change.containsKey("mode") && acl.equals(OPEN_ACL))) {
-            printLines(List.of((change.containsKey("mode") ? "ACL " : "+") + join(acl)));
+        if (change.acl() != null && !(change.mode() != null && change.acl().equals(OPEN_ACL))) {
+            printLines(List.of((change.mode() != null ? "ACL " : "+") + String.join(",", change.acl())));
         }
-        if (change.get("excerpts") instanceof List<?> excerpts) {
-            printLines(excerpts);
-        } else if (change.get("diff") instanceof List<?> diff) { // The server omits excerpts that equal the diff.
-            printLines(diff);
-        } else if (change.get("value") instanceof Map<?, ?> value && value.get("text") instanceof String text) {
-            printLines(text.lines().map(line -> "+" + line).toList());
+        if (change.excerpts() != null) {
+            printLines(change.excerpts());
+        } else if (change.diff() != null) { // The server omits excerpts that equal the diff.
+            printLines(change.diff());
+        } else if (change.value() != null && change.value().text() != null) {
+            printLines(change.value().text().lines().map(line -> "+" + line).toList());
         }
     }
 
-    private static String heading(Map<String, Object> change) {
-        List<String> parts = new ArrayList<>(List.of(time(change.get("time")), "zxid " + change.get("zxid")));
-        parts.add(change.get("session") == null ? "by the server" : "session " + change.get("session"));
-        if (change.get("client") instanceof Map<?, ?> client) {
-            if (client.get("address") != null) {
-                parts.add("from " + client.get("address"));
+    private static String heading(Page.Change change) {
+        List<String> parts = new ArrayList<>(List.of(time(change.time()), "zxid " + change.zxid()));
+        parts.add(change.session() == null ? "by the server" : "session " + change.session());
+        Page.Client client = change.client();
+        if (client != null) {
+            if (client.address() != null) {
+                parts.add("from " + client.address());
             }
-            if (client.get("identities") instanceof List<?> identities && !identities.isEmpty()) {
-                parts.add("as " + join(identities));
+            if (!client.identities().isEmpty()) {
+                parts.add("as " + String.join(",", client.identities()));
             }
         }
-        String cause = switch (String.valueOf(change.get("cause"))) {
+        String cause = switch (String.valueOf(change.cause())) {
             case "multi" -> "multi";
             case "session_closed" -> "session closed";
             case "session_expired" -> "session expired";
@@ -85,56 +84,49 @@ final class ChangeText {
         if (cause != null) {
             parts.add("(" + cause + ")");
         }
-        if (Boolean.FALSE.equals(change.get("confirmed"))) {
+        if (!change.confirmed()) {
             parts.add("(unconfirmed)");
         }
         return String.join("  ", parts);
     }
 
-    private static String details(Map<String, Object> change) {
+    private static String details(Page.Change change) {
         List<String> details = new ArrayList<>();
-        if (change.containsKey("mode") && !"persistent".equals(change.get("mode"))) {
-            details.add(String.valueOf(change.get("mode")));
+        if (change.mode() != null && !"persistent".equals(change.mode())) {
+            details.add(change.mode());
         }
-        if (change.get("version") instanceof Number version && version.intValue() >= 0) {
-            details.add("version " + version);
+        if (change.version() != null && change.version() >= 0) {
+            details.add("version " + change.version());
         }
-        if (change.get("value") instanceof Map<?, ?> value) {
-            details.add(size(value));
+        if (change.value() != null) {
+            details.add(size(change.value()));
         }
-        if (change.get("previous") instanceof Map<?, ?> previous) {
-            if (!change.containsKey("diff")) {
-                details.add("was " + size(previous));
+        if (change.previous() != null) {
+            if (change.diff() == null) {
+                details.add("was " + size(change.previous()));
             }
-            if (List.of().equals(change.getOrDefault("diff", change.get("excerpts")))) {
+            if (List.of().equals(change.diff() != null ? change.diff() : change.excerpts())) {
                 details.add("no visible difference");
             }
-        } else if (change.containsKey("version") && !change.containsKey("previous_acl")) {
+        } else if (change.version() != null && change.previous_acl() == null) {
             details.add("previous value unknown");
         }
         return details.isEmpty() ? "" : "  (" + String.join(", ", details) + ")";
     }
 
-    private static String size(Map<?, ?> value) {
-        long bytes = ((Number) value.get("bytes")).longValue();
-        return bytes
-                + (bytes == 1 ? " byte" : " bytes")
-                + (value.containsKey("text") ? "" : " of binary or large data");
+    private static String size(Page.Value value) {
+        long bytes = value.bytes();
+        return bytes + (bytes == 1 ? " byte" : " bytes") + (value.text() != null ? "" : " of binary or large data");
     }
 
-    private void printLines(List<?> lines) {
+    private void printLines(List<String> lines) {
         boolean cut = lines.size() > LINES_MAX;
-        for (Object line : lines.subList(0, Math.min(LINES_MAX, lines.size()))) {
-            String text = line.toString();
+        for (String text : lines.subList(0, Math.min(LINES_MAX, lines.size()))) {
             cut |= text.length() > LINE_CHARS_MAX;
             terminal.println("      " + text.substring(0, Math.min(LINE_CHARS_MAX, text.length())));
         }
         if (cut) {
             terminal.println("      (shortened; --json prints all of it)");
         }
-    }
-
-    private static String join(List<?> items) {
-        return items.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

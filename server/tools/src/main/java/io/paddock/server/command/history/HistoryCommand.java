@@ -1,5 +1,6 @@
 package io.paddock.server.command.history;
 
+import io.paddock.client.cli.output.Json;
 import io.paddock.common.TimeText;
 import io.paddock.server.admin.history.DeleteSeries;
 import io.paddock.server.admin.history.HistoryClients;
@@ -17,7 +18,6 @@ import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,34 +76,29 @@ public final class HistoryCommand implements Subcommand {
         Source source = files.open(servers, terminal);
         boolean queriesServers = files.dataDir() == null || servers.isNamed();
         SessionClients clients = new SessionClients(files.dataDir(), queriesServers ? servers.members(terminal) : null);
-        Consumer<Map<String, Object>> print = json ? terminal::json : new ChangeText(terminal)::print;
+        ChangeText text = new ChangeText(terminal);
         SearchSummary summary = new SearchSummary();
         DeleteSeries series = new DeleteSeries(maxChanges);
         do {
             parameters.put("limit", Long.toString(Math.min(HistoryQuery.LIMIT_MAX, maxChanges - summary.changes())));
             parameters.putAll(deletes ? DeleteSeries.PARAMETERS : Map.of());
-            Map<String, Object> page = source.page(parameters);
-            if (!deletes) {
-                clients.addTo(page);
+            Map<String, Object> fields = source.page(parameters);
+            if (deletes) {
+                HistoryClients.changesOf(fields).forEach(series::add);
             }
-            HistoryClients.changesOf(page).forEach(deletes ? series::add : print);
+            Page page = deletes ? Json.bind(Page.class, fields) : print(fields, clients, text, terminal);
             summary.add(page);
             parameters.put("before", summary.next());
-            if ((deletes || HistoryClients.changesOf(page).isEmpty())
-                    && summary.next() != null
-                    && terminal.isInteractive()) {
+            if ((deletes || page.changes().isEmpty()) && summary.next() != null && terminal.isInteractive()) {
                 terminal.note("Searching the logs before " + summary.next() + " ...");
             }
             terminal.flush();
         } while (summary.next() != null && (deletes || summary.changes() < maxChanges));
         if (deletes) {
-            Map<String, Object> page = series.finish();
-            clients.addTo(page);
-            HistoryClients.changesOf(page).forEach(print);
-            summary.addSeries(page);
+            summary.addSeries(print(series.finish(), clients, text, terminal));
         }
         if (json) {
-            terminal.json(summary.fields(clients.failures()));
+            terminal.json(summary.json(clients.failures()));
         } else {
             summary.print(
                     terminal,
@@ -112,6 +107,19 @@ public final class HistoryCommand implements Subcommand {
                             : List.of("Add --server to look up the clients of other servers."));
         }
         return summary.isIncomplete() ? Exit.WARNING : Exit.OK;
+    }
+
+    /** Adds the clients to a page, and prints its changes. The JSON output also has the fields that only a newer server knows. */
+    private Page print(Map<String, Object> fields, SessionClients clients, ChangeText text, Terminal terminal)
+            throws IOException, InterruptedException {
+        clients.addTo(fields);
+        Page page = Json.bind(Page.class, fields);
+        if (json) {
+            HistoryClients.changesOf(fields).forEach(terminal::json);
+        } else {
+            page.changes().forEach(text::print);
+        }
+        return page;
     }
 
     private long limit() {

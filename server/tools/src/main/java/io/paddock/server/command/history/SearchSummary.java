@@ -1,11 +1,8 @@
 package io.paddock.server.command.history;
 
-import io.paddock.server.admin.history.HistoryClients;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.remote.Messages;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,33 +14,33 @@ import java.util.Set;
  */
 final class SearchSummary {
 
-    private final Set<Object> gaps = new LinkedHashSet<>();
-    private final Set<Object> warnings = new LinkedHashSet<>();
+    private final Set<Page.Gap> gaps = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
     private long changes;
     private long unconfirmed;
     private boolean hasUnknownClient;
     private long transactions;
-    private Object oldest;
+    private Page.Oldest oldest;
     private String next;
     private String order = ", newest first. ";
 
-    void add(Map<String, Object> page) {
-        for (Map<String, Object> change : HistoryClients.changesOf(page)) {
+    void add(Page page) {
+        for (Page.Change change : page.changes()) {
             changes++;
-            unconfirmed += Boolean.FALSE.equals(change.get("confirmed")) ? 1 : 0;
-            hasUnknownClient |= change.get("session") != null && !change.containsKey("client");
+            unconfirmed += change.confirmed() ? 0 : 1;
+            hasUnknownClient |= change.session() != null && change.client() == null;
         }
-        gaps.addAll((List<?>) page.get("gaps"));
-        warnings.addAll((List<?>) page.get("warnings"));
-        transactions += ((Number) page.get("transactions")).longValue();
-        oldest = page.get("oldest");
-        next = (String) page.get("next");
+        gaps.addAll(page.gaps());
+        warnings.addAll(page.warnings());
+        transactions += page.transactions();
+        oldest = page.oldest();
+        next = page.next();
     }
 
-    void addSeries(Map<String, Object> page) {
-        List<Map<String, Object>> shown = HistoryClients.changesOf(page);
-        hasUnknownClient = shown.stream().anyMatch(series -> !series.containsKey("client"));
-        order = " in " + page.get("series") + " series; " + shown.size() + " shown, recursive and long ones first. ";
+    void addSeries(Page page) {
+        List<Page.Change> shown = page.changes();
+        hasUnknownClient = shown.stream().anyMatch(series -> series.client() == null);
+        order = " in " + page.series() + " series; " + shown.size() + " shown, recursive and long ones first. ";
     }
 
     long changes() {
@@ -60,22 +57,24 @@ final class SearchSummary {
         return !gaps.isEmpty() || !warnings.isEmpty();
     }
 
-    Map<String, Object> fields(Collection<String> journalFailures) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("changes", changes);
-        fields.put("unconfirmed", unconfirmed);
-        fields.put("transactions", transactions);
-        fields.put("oldest", oldest);
-        fields.put("next", next);
-        fields.put("gaps", new ArrayList<>(gaps));
-        fields.put("warnings", new ArrayList<>(warnings));
-        fields.put("unread_journals", List.copyOf(journalFailures));
-        return Map.of("summary", fields);
+    Object json(Collection<String> journalFailures) {
+        record Summary(
+                long changes,
+                long unconfirmed,
+                long transactions,
+                Page.Oldest oldest,
+                String next,
+                Set<Page.Gap> gaps,
+                Set<String> warnings,
+                Collection<String> unread_journals) {}
+        return Map.of(
+                "summary",
+                new Summary(changes, unconfirmed, transactions, oldest, next, gaps, warnings, journalFailures));
     }
 
     void print(Terminal terminal, Collection<String> journalFailures) {
-        String coverage = oldest instanceof Map<?, ?> first
-                ? "The logs go back to " + ChangeText.time(first.get("time")) + ", zxid " + first.get("zxid") + "."
+        String coverage = oldest != null
+                ? "The logs go back to " + ChangeText.time(oldest.time()) + ", zxid " + oldest.zxid() + "."
                 : "There is no transaction log.";
         terminal.note(changes + (changes == 1 ? " change" : " changes") + order + coverage);
         if (next != null) {
@@ -91,12 +90,11 @@ final class SearchSummary {
         if (hasUnknownClient) {
             Messages.withoutRepeats(journalFailures).forEach(terminal::note);
         }
-        for (Object each : gaps) {
-            Map<?, ?> gap = (Map<?, ?>) each;
-            terminal.warn("The logs lack transactions after " + gap.get("after")
-                    + (gap.get("before") == null ? "" : " and before " + gap.get("before")) + ": " + gap.get("reason")
+        for (Page.Gap gap : gaps) {
+            terminal.warn("The logs lack transactions after " + gap.after()
+                    + (gap.before() == null ? "" : " and before " + gap.before()) + ": " + gap.reason()
                     + ". Another server may have them.");
         }
-        warnings.forEach(warning -> terminal.warn(warning.toString()));
+        warnings.forEach(terminal::warn);
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.command.session;
 
+import io.paddock.client.cli.output.Json;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Table;
 import io.paddock.server.command.terminal.Terminal;
@@ -8,7 +9,6 @@ import io.paddock.server.remote.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,22 +17,33 @@ import java.util.TreeMap;
 /** {@code paddock sessions --paths}: lists the paths whose requests take the most time, from each server's {@code activity} command. */
 final class BusyPaths {
 
+    private record Activity(List<Map<String, Object>> paths) {}
+
+    private record Load(
+            String server,
+            String path,
+            boolean with_descendants,
+            double ms_per_second,
+            double requests_per_second,
+            double bytes_per_second) {}
+
+    /** @param fields all that the server has sent, for {@code --json} */
+    private record Row(Load load, Map<String, Object> fields) {}
+
     private BusyPaths() {}
 
     static Exit print(Terminal terminal, Members members, int limit, boolean json)
             throws IOException, InterruptedException {
-        List<Map<Object, Object>> rows = new ArrayList<>();
+        List<Row> rows = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        for (var result : members.askAll(admin -> admin.get("activity", Map.of("by", "time")))) {
+        for (var result :
+                members.askAll(admin -> Json.bind(Activity.class, admin.get("activity", Map.of("by", "time"))))) {
             if (result.failure() != null) {
                 problems.add(result.member().name() + ": " + result.failure().getMessage());
-            } else if (result.value().get("paths") instanceof List<?> paths) {
-                for (Object path : paths) {
-                    if (path instanceof Map<?, ?> fields) {
-                        Map<Object, Object> row = new LinkedHashMap<>(fields);
-                        row.put("server", result.member().name());
-                        rows.add(row);
-                    }
+            } else if (result.value().paths != null) {
+                for (Map<String, Object> fields : result.value().paths) {
+                    fields.put("server", result.member().name());
+                    rows.add(new Row(Json.bind(Load.class, fields), fields));
                 }
             }
         }
@@ -40,28 +51,26 @@ final class BusyPaths {
             Messages.withoutRepeats(problems).forEach(terminal::note);
             throw new IOException("No server has listed its paths.");
         }
-        rows.sort(Comparator.comparingDouble(row -> -number(row, "ms_per_second")));
-        List<Map<Object, Object>> shown = rows.stream().limit(limit).toList();
+        rows.sort(Comparator.comparingDouble(row -> -row.load.ms_per_second));
+        List<Row> shown = rows.stream().limit(limit).toList();
         if (json) {
-            terminal.json(new TreeMap<>(Map.of("paths", shown, "warnings", problems)));
+            terminal.json(new TreeMap<>(
+                    Map.of("paths", shown.stream().map(Row::fields).toList(), "warnings", problems)));
         } else {
             Table table =
                     new Table("SERVER", "MS/S", "REQ/S", "BYTES/S", "PATH").alignRight("MS/S", "REQ/S", "BYTES/S");
-            for (Map<Object, Object> row : shown) {
+            for (Row row : shown) {
+                Load load = row.load;
                 table.add(
-                        row.get("server"),
-                        String.format(Locale.ROOT, "%.1f", number(row, "ms_per_second")),
-                        String.format(Locale.ROOT, "%.1f", number(row, "requests_per_second")),
-                        Math.round(number(row, "bytes_per_second")),
-                        row.get("path") + (Boolean.TRUE.equals(row.get("with_descendants")) ? " and below" : ""));
+                        load.server,
+                        String.format(Locale.ROOT, "%.1f", load.ms_per_second),
+                        String.format(Locale.ROOT, "%.1f", load.requests_per_second),
+                        Math.round(load.bytes_per_second),
+                        load.path + (load.with_descendants ? " and below" : ""));
             }
             table.print(terminal);
             Messages.withoutRepeats(problems).forEach(terminal::warn);
         }
         return problems.isEmpty() ? Exit.OK : Exit.WARNING;
-    }
-
-    private static double number(Map<?, ?> row, String field) {
-        return row.get(field) instanceof Number value ? value.doubleValue() : 0;
     }
 }

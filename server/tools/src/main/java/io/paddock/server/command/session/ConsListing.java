@@ -1,13 +1,17 @@
 package io.paddock.server.command.session;
 
+import io.paddock.client.cli.output.Json;
 import io.paddock.server.journal.Client;
 import io.paddock.server.journal.ClientLoad;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Parses ZooKeeper's list of connections, which is the fallback if a server lacks Paddock's {@code sessions} command or if that command
@@ -39,7 +43,9 @@ final class ConsListing {
     }
 
     /** Reads the response to the AdminServer's command {@code connections}. */
-    static List<ClientLoad> fromJson(Map<String, Object> response, long nowMs) {
+    static List<ClientLoad> fromJson(Map<String, Object> response, long nowMs) throws IOException {
+        record Ports(List<Map<String, Object>> connections, List<Map<String, Object>> secure_connections) {}
+        Ports ports = Json.bind(Ports.class, response);
         List<String> names = List.of(
                 "session_id",
                 "session_timeout",
@@ -50,15 +56,11 @@ final class ConsListing {
                 "avg_latency",
                 "max_latency");
         List<ClientLoad> loads = new ArrayList<>();
-        for (String port : List.of("connections", "secure_connections")) {
-            if (response.get(port) instanceof List<?> connections) {
-                for (Object connection : connections) {
-                    if (connection instanceof Map<?, ?> values) {
-                        add(loads, String.valueOf(values.get("remote_socket_address")), values, names, nowMs);
-                    }
-                }
-            }
-        }
+        Stream.of(ports.connections, ports.secure_connections)
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .forEach(values ->
+                        add(loads, String.valueOf(values.get("remote_socket_address")), values, names, nowMs));
         return loads;
     }
 
@@ -66,7 +68,8 @@ final class ConsListing {
      * @param names the field names of the session ID, timeout, connection time, packets received, packets sent, queued requests,
      *     average latency and maximum latency, in this order
      */
-    private static void add(List<ClientLoad> loads, String address, Map<?, ?> values, List<String> names, long nowMs) {
+    private static void add(
+            List<ClientLoad> loads, String address, Map<String, ?> values, List<String> names, long nowMs) {
         long[] numbers;
         try {
             numbers = names.stream()
