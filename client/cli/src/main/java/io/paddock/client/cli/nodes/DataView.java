@@ -23,10 +23,12 @@ record DataView(String path, NodeData node, DataForm form, boolean withStat) imp
     public Object json() {
         byte[] data = node.data();
         String text = data == null || form == DataForm.BASE64 ? null : DataForm.harmlessText(data);
-        Fields fields = Fields.of("path", path).and("data", text);
-        if (text != null) {
-            fields.and("encoding", "utf-8");
-        } else if (data != null) {
+        Fields fields = Fields.of("path", path);
+        if (data == null) {
+            fields.and("data", null);
+        } else if (text != null) {
+            fields.and("data", text).and("encoding", "utf-8");
+        } else {
             fields.and("data", Base64.getEncoder().encodeToString(data)).and("encoding", "base64");
         }
         return fields.andStat(node.stat());

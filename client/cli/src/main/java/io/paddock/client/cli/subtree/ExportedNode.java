@@ -99,8 +99,10 @@ record ExportedNode(
 
     String line() {
         String text = textOrNull(data);
-        Fields fields = Fields.of("path", path).and("data", text);
-        if (data != null && text == null) {
+        Fields fields = Fields.of("path", path);
+        if (data == null || text != null) {
+            fields.and("data", text);
+        } else {
             fields.and("data", Base64.getEncoder().encodeToString(data)).and("encoding", "base64");
         }
         if (edition != null) {
