@@ -10,6 +10,7 @@ import ch.qos.logback.core.model.Model;
 import ch.qos.logback.core.model.processor.AppenderModelHandler;
 import ch.qos.logback.core.model.processor.AppenderRefModelHandler;
 import ch.qos.logback.core.model.processor.FileCollisionAnalyser;
+import ch.qos.logback.core.model.processor.IncludeModelHandler;
 import ch.qos.logback.core.model.processor.conditional.ByPropertiesConditionModelHandler;
 import ch.qos.logback.core.model.processor.conditional.IfModelHandler;
 import ch.qos.logback.core.spi.AppenderAttachable;
@@ -21,8 +22,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Reads from Logback's status messages whether Logback has skipped a condition, or an appender that a logger uses. The server and the
- * doctor share these rules. Other warnings, such as those about unused appenders, do not count.
+ * Reads from Logback's status messages whether Logback has skipped a condition, a required include, or an appender that a logger uses.
+ * The server and the doctor share these rules. Other warnings, such as those about unused appenders, do not count.
  */
 public final class SkippedElements {
 
@@ -70,6 +71,7 @@ public final class SkippedElements {
         }
         return origin instanceof AppenderRefModelHandler
                 || origin instanceof ByPropertiesConditionModelHandler
+                || origin instanceof IncludeModelHandler
                 || origin instanceof SaxEventRecorder;
     }
 

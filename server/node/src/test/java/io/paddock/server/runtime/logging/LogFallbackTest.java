@@ -72,6 +72,18 @@ class LogFallbackTest {
         assertThat(root.iteratorForAppenders()).toIterable().hasSize(1);
     }
 
+    /** The missing file may define the audit log, or all appenders. */
+    @ParameterizedTest
+    @ValueSource(strings = {"file", "resource"})
+    void aMissingIncludeCountsUnlessItIsOptional(String attribute) throws Exception {
+        String include = "<include " + attribute + "='" + directory + "/missing.xml'";
+        start(include + "/>");
+        assertThat(fallback.problem()).contains("missing.xml");
+        assertRootHasOnlyTheFallback();
+        load(include + " optional='true'/>" + appender("A", "log") + ROOT);
+        assertThat(fallback.problem()).isNull();
+    }
+
     @Test
     void unusedAppendersDoNotCount() throws Exception {
         start(appender("A", "log")

@@ -215,6 +215,8 @@ class StartupDoctorTest {
             A A2 root(A2)                                                                        | blocker logging .*named .A2.*'file' has the same value
             A <appender name="W" class="ch.qos.logback.classic.AsyncAppender"><appender-ref ref="A"/></appender> root(W) |
             A root(A) <include file="@/zoo.cfg"/>                                                | blocker logging .*Parsing
+            A root(A) <include file="@/missing.xml"/>                                            | blocker logging .*missing.xml
+            A root(A) <include file="@/missing.xml" optional="true"/>                            |
             A root(A) <logger name="org.apache.zookeeper.audit" additivity="false"/>             | warning logging .*audit log has no appender
             A <root level="WARN"><appender-ref ref="A"/></root>                                  | warning logging .*audit log .*level is too high
             A root(A) <serializeModel file="@/model"/><statusListener class="ch.qos.logback.core.status.OnFileStatusListener"><filename>@/status</filename></statusListener> |
