@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         header = "Show a session's connections, and why it ended",
         description = {
             "Merges the session journals of all servers. For an expiry, it says whether the client or the ensemble failed."
-                    + " Needs a super user, or all permissions on / over HTTP.",
+                    + " Needs an operator on each server, usually a super user.",
         })
 public final class SessionCommand implements Subcommand {
 

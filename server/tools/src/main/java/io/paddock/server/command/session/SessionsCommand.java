@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         name = "sessions",
         header = "List the clients of all servers, the busiest first",
         description =
-                "Needs a super user, or all permissions on / over HTTP. For a ZooKeeper server it shows what cons gives.")
+                "Needs an operator on each server, usually a super user. For a ZooKeeper server it shows what cons gives.")
 public final class SessionsCommand implements Subcommand {
 
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(30);

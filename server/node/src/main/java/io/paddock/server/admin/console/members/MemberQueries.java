@@ -112,7 +112,7 @@ public record MemberQueries(OtherMembers others, String commandUrl, LiveTls tls)
             return "it refused the request" + (withheld == null ? " with your credentials" : ", and " + withheld);
         }
         return status == 503
-                ? "it is too busy, has no data yet, or has disabled the command (admin.snapshot.enabled)"
+                ? "it is too busy, has no data yet, or has disabled the command (admin.history.enabled)"
                 : "its AdminServer returned HTTP status " + status;
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Where the console sends a user's password. Servers 1 and 2 have HTTPS, and server 3 has not. Server 4 has plain HTTP and redirects to server 6.
+ * Where the console sends a user's password. Servers 1 and 2 have HTTPS, and server 3 has neither HTTPS nor history. Server 4 has plain HTTP and redirects to server 6.
  * Server 5 has a certificate for another host. Server 6 runs ZooKeeper.
  */
 @Tag("long")
@@ -56,6 +56,7 @@ class MemberQueriesTest {
                 directory,
                 3,
                 (server, id) -> server.set("admin.portUnification", Boolean.toString(id != 3))
+                        .set("admin.history.enabled", Boolean.toString(id != 3))
                         .set("DigestAuthenticationProvider.superDigest", AccessList.digestId("super", "power"))
                         .set("ssl.quorum.keyStore.location", keys.toString())
                         .set("ssl.quorum.keyStore.password", TestAuthority.PASSWORD)
@@ -133,7 +134,8 @@ class MemberQueriesTest {
     void aPasswordThatCameInPlainTextMayStayOnThisMachine() throws Exception {
         try (Page page = new Page(ensemble.url(1))) {
             page.change("login", ADMIN);
-            missing(page, 4, 5, 6);
+            // Server 3 has accepted the password. Its advice must not name the key that opens snapshots to anyone.
+            assertThat(missing(page, 3, 4, 5, 6).get(3)).contains("disabled the command (admin.history.enabled)");
         }
     }
 
