@@ -45,7 +45,7 @@ typedef Server {
   byte age;
   /* The remaining fields are 0 unless it leads, in the epoch that it has promised. */
   bit leads;
-  bit isOlder;         /* ZooKeeper or an earlier release */
+  bit isOlder;         /* ZooKeeper, or paddock.keepConnections=false */
   bit hasInherited;
   byte count;          /* the silence by which it would expire the session */
   byte sinceHeartbeat;

@@ -132,7 +132,7 @@ class AbandonedRecoveryScenarioTest extends RecoveryFixture {
         stage.peer(3).wipe();
         stage.boot(3);
         restartWith(stage.peer(1).ensemble(), 1, 2);
-        // ZooKeeper and earlier releases pass a list on without having its data.
+        // ZooKeeper passes a list on without having its data.
         stage.peer(2)
                 .hear(
                         3,
@@ -173,7 +173,7 @@ class AbandonedRecoveryScenarioTest extends RecoveryFixture {
         restartWith(observer.ensemble(), 2);
         stage.await("the election", () -> observer.replicaRole() instanceof Discovering);
         int other = observer.replica().historyReport().recovery().fingerprint() + 1;
-        byte[] info = new LeaderInfo(true, null, true, true, other).toBytes();
+        byte[] info = new LeaderInfo(true, null, true, other).toBytes();
         observer.linked(9_999, 1);
         observer.receive(9_999, QuorumPacket.of(PacketType.LEADER_INFO, Zxid.of(9_000, 0), info), null);
 

@@ -44,36 +44,6 @@ class DiskStallScenarioTest {
         returnAfterExpiryAt(4);
     }
 
-    @Test
-    void anOlderFollowerGetsNoConfirmationForAnExpiringSession() {
-        start(Variant.USUAL, 1);
-        readAt(2, 3, 4);
-        returnAfterExpiryAt(1);
-    }
-
-    @Test
-    void anOlderObserverGetsNoConfirmationForAnExpiringSessionFromItsMaster() {
-        start(Variant.OBSERVER_MASTERS, 4);
-        readAt(1, 2, 3);
-        returnAfterExpiryAt(4);
-    }
-
-    @Test
-    void anOlderObserverMasterGetsNoConfirmationForAnExpiringSession() {
-        start(Variant.OBSERVER_MASTERS, 1, 2);
-        readAt(3);
-        returnAfterExpiryAt(4);
-    }
-
-    @Test
-    void olderServersKeepServingWhileTheirInactiveSessionsExpire() {
-        start(Variant.OBSERVER_MASTERS, 1, 4);
-        readAt(ALL);
-        clients.connect(1, TIMEOUT_MS).abandon();
-        clients.connect(4, TIMEOUT_MS).abandon();
-        returnAfterExpiryAt(3);
-    }
-
     /** The writes exceed the limit on outstanding requests, and the reconnects wait for their markers. */
     @Test
     void writesAndReconnectsThatWaitForTheDisksDelayNoReader() {
@@ -134,9 +104,9 @@ class DiskStallScenarioTest {
         clients.requireKept(upgrading);
     }
 
-    private void start(Variant variant, long... olderReleases) {
+    private void start(Variant variant) {
         stage = Stage.of(Members.majority(3, 1), 0, variant, ZabOptions.of(2_000, 10, 5));
-        LongStream.of(olderReleases).forEach(sid -> stage.peer(sid).space().runOlderRelease());
+
         clients = new ClientStage(stage);
     }
 

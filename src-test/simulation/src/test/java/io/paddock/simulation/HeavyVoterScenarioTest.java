@@ -259,7 +259,7 @@ class HeavyVoterScenarioTest {
         assertThat(leader.currentEpochOnDisk()).isEqualTo(1);
     }
 
-    /** A leader of ZooKeeper or of an earlier release would end its discovery without server 3. */
+    /** A ZooKeeper leader would end its discovery without server 3. */
     @Test
     void anEmptyVoterFollowsNoLeaderBeforeAllVotersHaveVoted() {
         Stage stage = afterDiskLossWithAWriteOnlyOnServer3(2);

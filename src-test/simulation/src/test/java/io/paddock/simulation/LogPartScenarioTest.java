@@ -195,9 +195,9 @@ class LogPartScenarioTest {
     }
 
     @Test
-    void anOlderReleaseGetsOneDiff() {
+    void zooKeeperGetsOneDiff() {
         leaveBehind();
-        learner.space().runOlderRelease();
+        learner.space().imitateZooKeeper();
         learner.boot();
 
         awaitCaughtUp();

@@ -79,9 +79,9 @@ final class RoamingReader {
         }
     }
 
-    /** Disks play no part. A server of an older release may mute all its clients because of one. */
+    /** Disks play no part. A server that imitates ZooKeeper promises nothing. */
     private boolean reachesQuorum(SimPeer server) {
-        if (server == null || !runs(server) || server.space().isOlderRelease()) {
+        if (server == null || !runs(server) || server.space().imitatesZooKeeper()) {
             return false;
         } else if (!server.leads()) {
             return reachesQuorum(masterOf(server));

@@ -4,9 +4,8 @@ import io.paddock.common.ErrorCode;
 import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceOptions;
-import io.paddock.server.zab.Synchronizing;
+import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.LearnerInfo;
-import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /** The space limits and the disk level of one machine. Change the limits only while its process is down. */
@@ -16,7 +15,8 @@ final class ServerSpace {
     private SpaceOptions options = SpaceOptions.UNLIMITED;
     private DiskLevel disk = DiskLevel.NORMAL;
     private DiskLevel measured = DiskLevel.NORMAL;
-    private boolean olderRelease;
+    private boolean imitatesZooKeeper;
+    private boolean hasImitatedZooKeeper;
     private Runnable beforeStart = () -> {};
     private long refusals;
 
@@ -26,7 +26,7 @@ final class ServerSpace {
 
     void limit(SpaceOptions limits) {
         options = limits;
-        olderRelease = false;
+        imitatesZooKeeper = false;
     }
 
     void limitTree(long bytes) {
@@ -34,14 +34,19 @@ final class ServerSpace {
                 bytes, options.uncommittedBytes(), Integer.MAX_VALUE, Integer.MAX_VALUE, ErrorCode.QUOTA_EXCEEDED));
     }
 
-    /** The server has no limits, ignores its disk level, and neither sends nor reads capacities, like ZooKeeper. */
-    void runOlderRelease() {
+    /** The server has no limits and ignores its disk level. It and its peers take each other for ZooKeeper, so they use only its protocol. */
+    void imitateZooKeeper() {
         options = SpaceOptions.UNLIMITED;
-        olderRelease = true;
+        imitatesZooKeeper = true;
+        hasImitatedZooKeeper = true;
     }
 
-    boolean isOlderRelease() {
-        return olderRelease;
+    boolean hasImitatedZooKeeper() {
+        return hasImitatedZooKeeper;
+    }
+
+    boolean imitatesZooKeeper() {
+        return imitatesZooKeeper;
     }
 
     /** The action may change the limits. */
@@ -76,31 +81,27 @@ final class ServerSpace {
     }
 
     Capacity capacity() {
-        return olderRelease
+        return imitatesZooKeeper
                 ? Capacity.UNLIMITED
                 : new Capacity(options.treeBytes(), measured.isWorseThan(disk) ? measured : disk);
     }
 
-    /** Returns a packet as this server's release would send or read it. */
+    /** Returns a packet as this server would send or read it. */
     QuorumPacket filter(QuorumPacket packet) {
-        if (olderRelease && packet.type() == PacketType.LOG_PART_END && peer.replicaRole() instanceof Synchronizing) {
-            throw new Broken("Q8", peer + " runs an older release, and is sent a part of the log");
-        } else if (olderRelease && (packet.type() == PacketType.CAPACITY || packet.type() == PacketType.SESSION_AGES)) {
-            throw new Broken("Q8", peer + " runs an older release, and its connection carries " + packet.type());
-        } else if (!olderRelease
-                || (packet.type() != PacketType.FOLLOWER_INFO && packet.type() != PacketType.OBSERVER_INFO)) {
+        if (!imitatesZooKeeper) {
             return packet;
         }
-        LearnerInfo info = LearnerInfo.read(packet.data());
-        LearnerInfo older = new LearnerInfo(
-                info.sid(),
-                info.protocolVersion(),
-                info.configVersion(),
-                info.ours(),
-                info.applied(),
-                info.understandsTransfer(),
-                null);
-        return QuorumPacket.of(packet.type(), packet.zxid(), older.toBytes());
+        return switch (packet.type()) {
+            case FOLLOWER_INFO, OBSERVER_INFO -> {
+                LearnerInfo info = LearnerInfo.read(packet.data());
+                byte[] plain = new LearnerInfo(info.sid(), info.protocolVersion(), info.configVersion()).toBytes();
+                yield QuorumPacket.of(packet.type(), packet.zxid(), plain);
+            }
+            case LEADER_INFO -> QuorumPacket.of(packet.type(), packet.zxid(), new LeaderInfo(false, null).toBytes());
+            case CAPACITY, SESSION_AGES, LOG_PART_END, DIVERGED, TRANSFER, LEADER_ACK ->
+                throw new Broken("Q8", peer + " imitates ZooKeeper, and its connection carries " + packet.type());
+            default -> packet;
+        };
     }
 
     void onRefusedWithoutTxn() {

@@ -148,7 +148,7 @@ final class SimPeer implements Party {
                 usual.truncateOrphans(),
                 usual.syncAsksQuorum(),
                 usual.followersCommit(),
-                closesConnectionsChance == 0 || !luck.chance(closesConnectionsChance));
+                (closesConnectionsChance == 0 || !luck.chance(closesConnectionsChance)) && !space.imitatesZooKeeper());
     }
 
     boolean isStandalone() {
@@ -246,7 +246,7 @@ final class SimPeer implements Party {
 
     /** Whether every process of this server writes markers, confirms reports and holds connections. */
     boolean alwaysKeepsConnections() {
-        return closesConnectionsChance == 0 && !standalone;
+        return closesConnectionsChance == 0 && !standalone && !space.hasImitatedZooKeeper();
     }
 
     void planEdit(Ensemble later) {

@@ -163,7 +163,7 @@ class SlowReconnectScenarioTest {
         clients.finish(RarePath.WRITE_FORWARDED_AGAIN);
     }
 
-    /** ZooKeeper and earlier releases serve reads as soon as they have the answer. */
+    /** ZooKeeper serves reads as soon as it has the answer. */
     @Test
     void aLearnerGetsNoEarlyRevalidationUnlessItRequestsOne() {
         start(3, 0, Variant.USUAL);

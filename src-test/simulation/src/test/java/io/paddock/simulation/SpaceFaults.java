@@ -16,6 +16,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /** Gives the servers of a run different space limits and changing disk levels or {@link FillingDisks}, and checks how the ensemble recovers when the faults have stopped. */
 final class SpaceFaults {
@@ -35,7 +37,7 @@ final class SpaceFaults {
     private final Collection<SimPeer> peers;
     private final Luck luck;
     private final long treeBytes;
-    private final double olderReleaseChance;
+    private final double zooKeeperChance;
     private final double countLimitChance;
     private final boolean fillsDisks;
     private final boolean fillsFast;
@@ -61,7 +63,7 @@ final class SpaceFaults {
         this.fillsDisks = fillsFast || luck.chance(0.3);
         long smallTree = luck.chance(0.7) ? luck.between(TREE_BYTES_MIN, 20_000) : luck.between(20_000, 200_000);
         this.treeBytes = fillsDisks ? FillingDisks.DISK_BYTES_MAX : smallTree;
-        this.olderReleaseChance = luck.chance(0.4) && !fillsDisks ? 0.25 : 0;
+        this.zooKeeperChance = luck.chance(0.4) && !fillsDisks ? 0.25 : 0;
         this.countLimitChance = luck.chance(0.4) ? 0.7 : 0;
     }
 
@@ -88,8 +90,8 @@ final class SpaceFaults {
     }
 
     private void drawLimits(SimPeer peer) {
-        if (luck.chance(olderReleaseChance)) {
-            peer.space().runOlderRelease();
+        if (luck.chance(zooKeeperChance)) {
+            peer.space().imitateZooKeeper();
             return;
         }
         SpaceOptions limits = new SpaceOptions(
@@ -138,6 +140,8 @@ final class SpaceFaults {
                 requireWritesWithOneFullDisk();
                 return;
             }
+            // Beside ZooKeeper, a zxid rollover takes an election.
+            simulation.runUntil(AGREEMENT_MS, () -> agree(simulation));
         }
         throw new Broken("Q7", "an operator cannot keep a connection");
     }
@@ -147,7 +151,8 @@ final class SpaceFaults {
         SimPeer leader = peers.stream().filter(SimPeer::leads).findFirst().orElse(null);
         SimPeer full = leader == null || luck.chance(0.5) ? anyPeer() : leader;
         if (leader == null
-                || !BothEnsembles.inForce(leader.ensemble(), leader.proposed()).isQuorum(sid -> sid != full.sid())) {
+                || !BothEnsembles.inForce(leader.ensemble(), leader.proposed()).isQuorum(sid -> sid != full.sid())
+                || !canTransfer(simulation, leader, peer -> !peer.equals(full))) {
             return;
         }
         SteadyWriter writer = new SteadyWriter(simulation, luck.fork(), leader);
@@ -190,18 +195,18 @@ final class SpaceFaults {
             return false;
         }
         SimPeer leader = peers.stream().filter(SimPeer::leads).findFirst().orElseThrow();
-        Capacity expected = leader.space().isOlderRelease() ? null : bestCapacity(simulation, leader);
+        Capacity expected = leader.space().imitatesZooKeeper() ? null : bestCapacity(simulation, leader);
         if (expected != null && leader.space().capacity().disk().isWorseThan(expected.disk())) {
             return false; // It announces that level only while writes wait for its successor.
         }
         return peers.stream()
-                .filter(peer -> !peer.space().isOlderRelease() && !followsOlderRelease(simulation, peer))
+                .filter(peer -> !peer.space().imitatesZooKeeper() && !followsZooKeeper(simulation, peer))
                 .allMatch(peer -> Objects.equals(peer.process().space().enforced(), expected));
     }
 
-    private static boolean followsOlderRelease(Simulation simulation, SimPeer peer) {
+    private static boolean followsZooKeeper(Simulation simulation, SimPeer peer) {
         return peer.replicaRole() instanceof InSync role
-                && simulation.peer(role.master().sid()).space().isOlderRelease();
+                && simulation.peer(role.master().sid()).space().imitatesZooKeeper();
     }
 
     private static Capacity bestCapacity(Simulation simulation, SimPeer leader) {
@@ -215,7 +220,23 @@ final class SpaceFaults {
                         sid -> !simulation.peer(sid).space().capacity().disk().isWorseThan(level)))
                 .findFirst()
                 .orElseThrow();
-        return new Capacity(smallest, best);
+        DiskLevel own = leader.space().capacity().disk();
+        boolean mustStay = own.isWorseThan(best)
+                && !canTransfer(
+                        simulation,
+                        leader,
+                        peer -> !peer.space().capacity().disk().isWorseThan(best));
+        return new Capacity(smallest, mustStay ? own : best);
+    }
+
+    /** ZooKeeper takes no part in a transfer. So it needs a quorum of Paddock servers, and a suitable successor among them. */
+    private static boolean canTransfer(Simulation simulation, SimPeer leader, Predicate<SimPeer> suitable) {
+        Quorums quorums = BothEnsembles.inForce(leader.ensemble(), leader.proposed());
+        LongPredicate isPaddock = sid -> !simulation.peer(sid).space().imitatesZooKeeper();
+        return quorums.isQuorum(isPaddock)
+                && quorums.voters().stream()
+                        .anyMatch(sid ->
+                                isPaddock.test(sid) && quorums.weight(sid) > 0 && suitable.test(simulation.peer(sid)));
     }
 
     private static List<String> describe(Collection<SimPeer> peers) {

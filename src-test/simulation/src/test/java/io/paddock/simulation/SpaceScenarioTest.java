@@ -185,10 +185,10 @@ class SpaceScenarioTest {
     }
 
     @Test
-    void aVoterThatReturnsWithAnOlderReleaseHasNoLimitAndGetsNoCapacity() {
+    void aVoterThatReturnsWithZooKeeperHasNoLimitAndGetsNoCapacity() {
         start(SMALL, LARGE, LARGE);
         stage.peer(1).kill("for a downgrade");
-        stage.peer(1).space().runOlderRelease();
+        stage.peer(1).space().imitateZooKeeper();
         stage.boot(1);
         requireAgreement();
         assertThat(call(clients.connect(1), leak("/n"))).containsOnly(0);
@@ -201,7 +201,7 @@ class SpaceScenarioTest {
     @Test
     void theLeaderRefusesForServersThatDoNotKnowOfTheFullDisks() {
         stage = ClientStage.stage(3, 1, Variant.USUAL);
-        stage.peer(4).space().runOlderRelease();
+        stage.peer(4).space().imitateZooKeeper();
         start();
         setDisks(DELETES_ONLY, DELETES_ONLY, DELETES_ONLY);
 

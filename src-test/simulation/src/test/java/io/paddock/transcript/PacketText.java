@@ -8,6 +8,7 @@ import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.election.Notification;
+import io.paddock.server.space.Capacity;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
@@ -117,9 +118,10 @@ final class PacketText {
         return QuorumPacket.of(PacketType.LEADER_INFO, zxid, int32(LearnerInfo.PROTOCOL_VERSION));
     }
 
-    /** Of a follower that supports leadership transfer. */
+    /** Of a Paddock follower. */
     static QuorumPacket paddockFollowerInfo(long sid, long zxid) {
-        LearnerInfo info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, true, 0, true, null);
+        LearnerInfo info =
+                new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, 0, Capacity.UNLIMITED, false, 0, false);
         return QuorumPacket.of(PacketType.FOLLOWER_INFO, zxid, info.toBytes());
     }
 

@@ -5,7 +5,7 @@ package io.paddock.server.election;
  * leader reports whether it has contact with a quorum. The ordinals are sent on the wire: do not reorder.
  */
 public enum LeaderContact {
-    /** The sender is looking, is a leader without a quorum, or runs ZooKeeper or an earlier release. */
+    /** The sender is looking, is a leader without a quorum, or runs ZooKeeper. */
     UNKNOWN,
     /** The sender's clients can write. */
     WORKS,

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * What peers tell each other about a leader: state int32, leader int64, zxid int64, round int64, peerEpoch int64, version
  * int32, configuration text with its length. Older servers leave off from the end (specification, quorum protocol 5.1).
- * Paddock may append int32 {@value #CONTACT_FOLLOWS} and int32 contact, which ZooKeeper and earlier releases skip.
+ * Paddock may append int32 {@value #CONTACT_FOLLOWS} and int32 contact, which ZooKeeper skips.
  *
  * @param state null if its number means nothing
  * @param round of the election that the vote belongs to

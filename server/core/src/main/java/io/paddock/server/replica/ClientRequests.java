@@ -180,7 +180,7 @@ public final class ClientRequests {
 
     /** Returns false while this server follows a leader that does not understand Keeper's writes. */
     public boolean acceptsKeeperWrites() {
-        return serving.acceptsKeeperWrites();
+        return serving.acceptsExtensions();
     }
 
     // Responses.

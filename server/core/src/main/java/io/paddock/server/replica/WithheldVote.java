@@ -17,7 +17,7 @@ import io.paddock.server.zab.history.Self;
  * <ol>
  *   <li>Its vote must win the usual comparison, and it must also have a higher last zxid. A higher epoch is not enough, because the server
  *       may have lost transactions that belong to that epoch's history.
- *   <li>It starts at once, because ZooKeeper and earlier releases wait only 200 ms for a better vote.
+ *   <li>It starts at once, because ZooKeeper waits only 200 ms for a better vote.
  *   <li>It withholds its log again as soon as another candidate is better, so it never supports another leader.
  *   <li>Its attempts are limited in time and number, because its vote keeps that quorum from electing a leader.
  * </ol>

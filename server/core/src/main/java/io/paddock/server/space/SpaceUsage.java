@@ -5,8 +5,7 @@ package io.paddock.server.space;
  *
  * @param treeBytes the tree's estimated heap
  * @param own this server's capacity
- * @param enforced the capacity that the leader enforces; null without a leader, and under a leader that has no space limit (ZooKeeper or an
- *     older release)
+ * @param enforced the capacity that the leader enforces; null without a leader, and under a ZooKeeper leader
  * @param logHasSlack see {@link LogLimit#hasSlack}
  */
 public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced, boolean logHasSlack) {

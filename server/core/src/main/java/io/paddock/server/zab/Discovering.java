@@ -119,14 +119,10 @@ public final class Discovering implements EnsembleRole, Joining {
                 self.sid(),
                 LearnerInfo.PROTOCOL_VERSION,
                 self.configuration().ownVersion(),
-                true,
                 self.history().committed(),
-                true,
                 self.capacity().get(),
                 self.history().recent().endsWithoutDigest(),
                 Math.min(LOG_PART_BYTES_MAX, self.history().lag().roomBytes() / 4),
-                true,
-                true,
                 self.options().keepConnections());
         effects.send(
                 link,

@@ -54,12 +54,8 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
         return leader().isOurs();
     }
 
-    default boolean leaderAcceptsRaiseVersions() {
-        return leader().info().raiseVersions();
-    }
-
-    default boolean leaderAcceptsKeeperWrites() {
-        return leader().info().keeperWrites();
+    default boolean leaderAcceptsExtensions() {
+        return leader().info().extensions();
     }
 
     @Override

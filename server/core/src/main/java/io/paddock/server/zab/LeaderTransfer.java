@@ -201,8 +201,8 @@ public final class LeaderTransfer {
             return "has weight 0";
         } else if (follower == null || follower.phase() != Learner.Phase.SERVING) {
             return "is not a synchronized follower";
-        } else if (!follower.understandsTransfer()) {
-            return "runs ZooKeeper or an older Paddock release, which does not support leadership transfer";
+        } else if (!follower.isOurs()) {
+            return "runs ZooKeeper, which does not support leadership transfer";
         } else if (learners.capacity().wouldRestrictAsLeader(sid)) {
             return "has too little disk space to lead";
         }
@@ -214,7 +214,7 @@ public final class LeaderTransfer {
     }
 
     static boolean understands(Learner learner) {
-        return learner.understandsTransfer() && learner.phase() == Learner.Phase.SERVING;
+        return learner.isOurs() && learner.phase() == Learner.Phase.SERVING;
     }
 
     private boolean hasResponded(Learner learner) {

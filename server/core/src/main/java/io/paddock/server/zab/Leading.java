@@ -271,7 +271,7 @@ public final class Leading implements EnsembleRole {
             case PING -> {
                 if (learner.phase() == Learner.Phase.SERVING) {
                     learner.pings().onAnswered(nowMs);
-                    learners.onReport(learner, packet, nowMs);
+                    learners.onReport(learner, nowMs);
                     clients.onRequested(learner.link(), packet);
                     syncs.onPong(effects);
                 }

@@ -118,7 +118,7 @@ public final class ObserverMaster {
     private void onServing(Learner observer, QuorumPacket packet, long nowMs) {
         switch (packet.type()) {
             case PING -> {
-                observers.onReport(observer, packet, nowMs);
+                observers.onReport(observer, nowMs);
                 leader.clients().onRequested(observer.link(), packet);
             }
             case REQUEST, REVALIDATE ->

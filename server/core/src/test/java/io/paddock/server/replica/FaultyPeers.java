@@ -29,7 +29,6 @@ import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.ActivationPacket;
 import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.Leadership;
-import io.paddock.server.zab.wire.LearnerInfo;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -233,8 +232,7 @@ final class FaultyPeers implements PeerWorld {
             case COMMIT_AND_ACTIVATE ->
                 ActivationPacket.forFollowers(Zab.txn(zxid), 3).data();
             case LEADER_INFO -> ours ? new LeaderInfo(true, new Leadership(epoch, 0)).toBytes() : null;
-            case FOLLOWER_INFO, OBSERVER_INFO ->
-                new LearnerInfo(2 + random.nextInt(2), LearnerInfo.PROTOCOL_VERSION, 0, ours, 0, false, null).toBytes();
+            case FOLLOWER_INFO, OBSERVER_INFO -> Zab.learnerInfo(2 + random.nextInt(2), ours, 0);
             case ACK_EPOCH ->
                 Zab.ackEpoch(zxid, (int) currentEpoch + 1 - random.nextInt(4)).data();
             default -> null;

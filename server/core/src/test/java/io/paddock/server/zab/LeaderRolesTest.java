@@ -89,9 +89,9 @@ class LeaderRolesTest {
     }
 
     private void joinWithAnOrphan(long link) {
-        LearnerInfo info = new LearnerInfo(3, LearnerInfo.PROTOCOL_VERSION, 0, true, z("1.3"), false, null);
+        byte[] info = Zab.learnerInfo(3, true, z("1.3"));
         role = role.onLinked(link, EnsembleRole.INBOUND, nowMs, world);
-        receive(link, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("2.0"), info.toBytes()));
+        receive(link, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("2.0"), info));
         receive(link, Zab.ackEpoch(z("1.4"), -1));
     }
 
@@ -359,15 +359,13 @@ class LeaderRolesTest {
         assertThat(world.take()).containsExactly("41 SYNC 0.0");
     }
 
-    @ParameterizedTest(name = "of ours: {0}, tells what it has applied: {1}, a round trip of {2} ms")
-    @CsvSource({"true, true, 1, true", "true, true, 0, false", "true, false, 1, false", "false, false, 1, false"})
-    void onlyAFarFollowerThatUnderstandsItIsToldOfTheLeadersDisk(
-            boolean ours, boolean tells, long tripMs, boolean told) {
+    @ParameterizedTest(name = "Paddock: {0}, a round trip of {1} ms")
+    @CsvSource({"true, 1, true", "true, 0, false", "false, 1, false"})
+    void onlyAFarFollowerThatUnderstandsItIsToldOfTheLeadersDisk(boolean ours, long tripMs, boolean told) {
         lead();
-        LearnerInfo info = new LearnerInfo(
-                3, LearnerInfo.PROTOCOL_VERSION, 0, ours, tells ? z("1.3") : LearnerInfo.UNTOLD, false, null);
+        byte[] info = Zab.learnerInfo(3, ours, z("1.3"));
         role = role.onLinked(31, EnsembleRole.INBOUND, nowMs, world);
-        receive(31, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("2.0"), info.toBytes()));
+        receive(31, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("2.0"), info));
         receive(31, Zab.ackEpoch(z("1.3"), -1));
         ack(31, "2.0");
         for (int i = 0; i < Pings.SAMPLES_MIN; i++) {
@@ -612,10 +610,9 @@ class LeaderRolesTest {
         role = new Establishing(self, false, Zab.ELECTION, nowMs).begin(nowMs, world);
         long[] followers = {2, 3};
         for (long sid : followers) {
-            LearnerInfo info =
-                    new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, true, z("1.3"), true, Capacity.UNLIMITED);
+            byte[] info = Zab.learnerInfo(sid, true, z("1.3"));
             role = role.onLinked(sid, EnsembleRole.INBOUND, nowMs, world);
-            receive(sid, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("1.0"), info.toBytes()));
+            receive(sid, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("1.0"), info));
         }
         persisted(2, 1);
         for (long sid : followers) {

@@ -5,6 +5,7 @@ import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.space.Capacity;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
@@ -59,6 +60,14 @@ public final class Zab {
     public static QuorumPacket followerInfo(long sid, long acceptedEpoch) {
         byte[] info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0).toBytes();
         return QuorumPacket.of(PacketType.FOLLOWER_INFO, Zxid.of(acceptedEpoch, 0), info);
+    }
+
+    public static byte[] learnerInfo(long sid, boolean paddock, long applied) {
+        return (paddock
+                        ? new LearnerInfo(
+                                sid, LearnerInfo.PROTOCOL_VERSION, 0, applied, Capacity.UNLIMITED, false, 0, false)
+                        : new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0))
+                .toBytes();
     }
 
     public static QuorumPacket observerInfo(long sid) {

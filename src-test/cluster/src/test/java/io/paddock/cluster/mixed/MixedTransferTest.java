@@ -40,7 +40,7 @@ class MixedTransferTest {
                         .beginsWithAQuorum())) {
             ensemble.startLedByTheThird(LIMIT);
 
-            assertThat(transfer(ensemble, 3, "?server_id=1")).contains("server 1 runs ZooKeeper or an older Paddock");
+            assertThat(transfer(ensemble, 3, "?server_id=1")).contains("server 1 runs ZooKeeper");
             assertThat(transfer(ensemble, 3, "")).containsPattern("\"leader_id\" ?: 2");
             eventually(LIMIT, () -> assertThat(ensemble.server(2).ask("mntr")).contains("zk_synced_followers\t2"));
 

@@ -3,7 +3,7 @@ package io.paddock.server.replica.connection;
 /** Why a client connection was closed instead of kept open. Each name is the key of a metric. */
 public enum CloseReason {
     SESSION_MOVED("the session continues on another connection"),
-    UNSUPPORTED("a leader is ZooKeeper or an older release, or paddock.keepConnections is false"),
+    UNSUPPORTED("a leader is ZooKeeper, or paddock.keepConnections is false"),
     NO_QUORUM("this server did not join a quorum in time"),
     SESSION_TIMEOUT("the session could expire soon"),
     SNAPSHOT("synchronization needs a snapshot"),

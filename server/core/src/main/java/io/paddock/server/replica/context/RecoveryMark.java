@@ -8,7 +8,7 @@ import io.paddock.server.zab.history.RecoveryId;
 
 /**
  * Records in the tree that its data comes from a {@code paddock recover} or from a restored backup. The record is stored in the stat of
- * {@code /zookeeper/quota}, so it is written atomically with a snapshot, and ZooKeeper and earlier releases preserve it. No digest covers
+ * {@code /zookeeper/quota}, so it is written atomically with a snapshot, and ZooKeeper preserves it. No digest covers
  * that znode, and no client can delete it or change its czxid or ctime.
  */
 public final class RecoveryMark {

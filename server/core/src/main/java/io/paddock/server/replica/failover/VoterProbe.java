@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /**
  * Asks the voters whether they have contact with the leader, and stores each voter's last message. The probe is the ordinary notification
- * that names this server's leader, with a {@link LeaderContact} added. It is not a vote, so ZooKeeper and earlier releases ignore it.
+ * that names this server's leader, with a {@link LeaderContact} added. It is not a vote, so ZooKeeper ignores it.
  *
  * <p>It also opens new election connections. An old connection may work while no new one does, and an election needs new connections. After
  * an outage, an old connection is the last to recover, because TCP backs off.

@@ -18,7 +18,7 @@ final class GuardReports {
      * The state of a server's {@link VoterGuard}, which is active from a {@code paddock recover} until the original voters have rejoined.
      */
     enum State {
-        /** The server has no guard record on disk, or runs ZooKeeper or an earlier release. */
+        /** The server has no guard record on disk, or runs ZooKeeper. */
         UNKNOWN(""),
         ACTIVE("#guard active\n"),
         ENDED("#guard ended\n");

@@ -58,8 +58,8 @@ import java.util.regex.Pattern;
 final class RecoveryFence {
 
     /**
-     * Matches the comment lines that describe the sender's recovery. They precede the member list in a notification, and ZooKeeper and
-     * earlier releases skip them.
+     * Matches the comment lines that describe the sender's recovery. They precede the member list in a notification, and ZooKeeper
+     * skips them.
      */
     private static final Pattern COMMENT = Pattern.compile(
             "#recovered ([0-9]{1,10})( offered)?\n(?:#stamp ([0-9]{1,18})\n)?(?:#cutoff .*\n)?(?:#guard .*\n)?");

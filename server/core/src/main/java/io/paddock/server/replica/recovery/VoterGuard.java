@@ -148,7 +148,7 @@ final class VoterGuard {
         return (members + recorded().toComments()).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Handles the data of NEWLEADER, which may be null. ZooKeeper and earlier releases send only their own list. */
+    /** Handles the data of NEWLEADER, which may be null. ZooKeeper sends only its own list. */
     void onAnnounced(byte[] data, EnsembleEffects effects) {
         String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
         RecordedVoters announced = RecordedVoters.fromComments(text);

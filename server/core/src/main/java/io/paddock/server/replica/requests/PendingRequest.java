@@ -103,9 +103,8 @@ public final class PendingRequest implements WriteRequest.Origin {
         } else {
             long token = attachment != null && serving.usesMarkers() ? attachment.token() : SessionMarker.NO_TOKEN;
             fenced = token != SessionMarker.NO_TOKEN;
-            unsupported = request.type() == OpCode.RAISE_VERSIONS
-                    ? !serving.acceptsRaiseVersions()
-                    : !serving.acceptsKeeperWrites() && request.usesKeeperExtension();
+            unsupported = !serving.acceptsExtensions()
+                    && (request.type() == OpCode.RAISE_VERSIONS || request.usesKeeperExtension());
             serving.write(unsupported ? substitute() : withPlainCreates(), connection, token);
         }
     }

@@ -34,12 +34,8 @@ public interface Serving extends ClientSide {
         return false;
     }
 
-    /** Whether the leader understands the writes of ClickHouse Keeper's extensions. */
-    default boolean acceptsKeeperWrites() {
-        return true;
-    }
-
-    default boolean acceptsRaiseVersions() {
+    /** Whether the leader understands the writes of ClickHouse Keeper's extensions, and {@code raiseVersions}. ZooKeeper does not. */
+    default boolean acceptsExtensions() {
         return true;
     }
 

@@ -34,8 +34,8 @@ public final class ServingAsLearner implements Serving {
     private final RequestForwarder forwarded;
     private final boolean leaderIsOurs;
     private final boolean usesMarkers;
-    private final boolean acceptsRaiseVersions;
-    private final boolean acceptsKeeperWrites;
+
+    private final boolean acceptsExtensions;
     private final Map<Long, Integer> sessions;
     private final ActiveSessions heard;
 
@@ -61,8 +61,8 @@ public final class ServingAsLearner implements Serving {
         this.forwarded = new RequestForwarder(role.link());
         this.leaderIsOurs = role.leaderIsOurs();
         this.usesMarkers = role.leadership() != null;
-        this.acceptsRaiseVersions = role.leaderAcceptsRaiseVersions();
-        this.acceptsKeeperWrites = role.leaderAcceptsKeeperWrites();
+
+        this.acceptsExtensions = role.leaderAcceptsExtensions();
         this.sessions = sessions;
         this.heard = role.heard();
         this.observers = role instanceof Following following ? following.observers() : null;
@@ -105,13 +105,8 @@ public final class ServingAsLearner implements Serving {
     }
 
     @Override
-    public boolean acceptsRaiseVersions() {
-        return acceptsRaiseVersions;
-    }
-
-    @Override
-    public boolean acceptsKeeperWrites() {
-        return acceptsKeeperWrites;
+    public boolean acceptsExtensions() {
+        return acceptsExtensions;
     }
 
     @Override

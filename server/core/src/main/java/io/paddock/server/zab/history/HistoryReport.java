@@ -12,7 +12,7 @@ import io.paddock.server.zab.wire.RecoveryCutoff;
  * @param recoveredEpoch the epoch of the newest recovery that the server knows, or 0
  * @param recoveryStamp the {@link RecoveryId#stamp} of that recovery; 0 unless the server has the data of that recovery
  * @param cutoff the data loss that the operator has accepted; null unless the server has the data of a recovery that has had no leader yet
- * @param progress whether the recovery has ended; null if the server has no recovered data, or runs release 1.2.0 or earlier
+ * @param progress whether the recovery has ended; null if the server has no recovered data
  */
 public record HistoryReport(
         HistoryEnd end,

@@ -6,7 +6,7 @@ package io.paddock.server.zab.history;
  *
  * @param epoch 0 for a history that was never recovered
  * @param stamp the {@linkplain #fingerprint fingerprint} of the parent recovery, followed by a random number. The parent is the last
- *     earlier recovery under which the recovered data had a leader. Release 1.1.0 neither writes nor reports a stamp, so its stamps are 0.
+ *     earlier recovery under which the recovered data had a leader. It is 0 in data that release 1.1.0 recovered.
  */
 public record RecoveryId(long epoch, long stamp) {
 

@@ -34,10 +34,6 @@ public final class Learner {
     /** See {@link LearnerInfo#applied}. */
     private long applied = LearnerInfo.UNTOLD;
 
-    private boolean understandsTransfer;
-    private boolean understandsCapacity;
-    private boolean understandsExpiring;
-    private boolean understandsDiverged;
     private boolean keepsAges;
     private boolean unverifiedTree;
     /** The ensemble's capacity as it was last sent; null before the first. */
@@ -87,10 +83,7 @@ public final class Learner {
         sid = info.sid();
         ours = info.ours();
         applied = info.applied();
-        understandsTransfer = info.understandsTransfer();
-        understandsCapacity = info.capacity() != null;
-        understandsExpiring = info.understandsExpiring();
-        understandsDiverged = info.understandsDiverged();
+
         keepsAges = follows && info.keepsAges();
         unverifiedTree = info.unverifiedTree();
         logParts = new LogParts(info.logPartBytes());
@@ -175,7 +168,7 @@ public final class Learner {
 
     /** Returns true if the learner is to be sent that capacity now. */
     boolean tryAnnounce(Capacity capacity) {
-        boolean isNews = understandsCapacity && phase == Phase.SERVING && !capacity.equals(announced);
+        boolean isNews = ours && phase == Phase.SERVING && !capacity.equals(announced);
         announced = isNews ? capacity : announced;
         return isNews;
     }
@@ -199,10 +192,6 @@ public final class Learner {
         return link;
     }
 
-    boolean understandsDiverged() {
-        return understandsDiverged;
-    }
-
     long linkedMs() {
         return linkedMs;
     }
@@ -219,7 +208,7 @@ public final class Learner {
         return follower;
     }
 
-    /** Whether it is a server of ours, of a release that says so. */
+    /** Whether it runs Paddock. */
     public boolean isOurs() {
         return ours;
     }
@@ -231,20 +220,12 @@ public final class Learner {
 
     /** Whether it can commit by {@link LeaderAcks}, and is far enough to gain by that. */
     boolean couldCommitEarly() {
-        return follower && applied != LearnerInfo.UNTOLD && phase == Phase.SERVING && pings.areSlow();
-    }
-
-    public boolean understandsTransfer() {
-        return understandsTransfer;
-    }
-
-    boolean understandsExpiring() {
-        return understandsExpiring;
+        return follower && ours && phase == Phase.SERVING && pings.areSlow();
     }
 
     /** Whether it may keep a client connection open although no leader confirms the session (G4). ZooKeeper does. */
     boolean servesWithoutDeadlines() {
-        return phase == Phase.SERVING && !understandsExpiring;
+        return phase == Phase.SERVING && !ours;
     }
 
     /** See {@link LearnerInfo#unverifiedTree}. */

@@ -248,11 +248,7 @@ public final class Learners {
     }
 
     public void ask(Learner learner, long epoch, EnsembleEffects effects) {
-        ask(
-                learner,
-                epoch,
-                new LeaderInfo(true, leadership, true, true, self.guard().fingerprint()),
-                effects);
+        ask(learner, epoch, new LeaderInfo(true, leadership, true, self.guard().fingerprint()), effects);
     }
 
     public void ask(Learner learner, long epoch, LeaderInfo info, EnsembleEffects effects) {
@@ -344,7 +340,7 @@ public final class Learners {
     /** A snapshot does not show the learner which of its transactions it loses. */
     private void reportDivergence(Learner learner, long epoch, EnsembleEffects effects) {
         long last = Math.max(learner.claim(), learner.applied());
-        if (learner.understandsDiverged() && Zxid.epoch(last) < epoch) {
+        if (learner.isOurs() && Zxid.epoch(last) < epoch) {
             long shared = self.history().recent().lastBeforeMissing(last);
             if (shared >= 0) {
                 effects.send(learner.link(), QuorumPacket.of(PacketType.DIVERGED, shared));
@@ -452,8 +448,8 @@ public final class Learners {
     }
 
     /**
-     * Returns a learner's REQUEST or REVALIDATE as the leader is to process it. Paddock's learners replace create2 themselves. Those of earlier releases
-     * do not, and need it in the transaction for their response (decision 0039).
+     * Returns a learner's REQUEST or REVALIDATE as the leader is to process it. Paddock's learners replace create2 themselves
+     * (decision 0039).
      */
     public QuorumPacket requestOf(Learner learner, QuorumPacket packet) {
         return learner.isOurs() || self.options().keepCreate2InMulti()
@@ -497,7 +493,7 @@ public final class Learners {
     private static void ping(Learner learner, long zxid, ReportConfirmation confirmation, EnsembleEffects effects) {
         if (learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0) {
             learner.pinged();
-            byte[] data = learner.reports().confirm(confirmation, learner.understandsExpiring());
+            byte[] data = learner.reports().confirm(confirmation);
             effects.send(learner.link(), QuorumPacket.of(PacketType.PING, zxid, data));
         }
     }
@@ -513,9 +509,9 @@ public final class Learners {
     }
 
     /** A learner that serves has answered a PING with its active sessions. */
-    public void onReport(Learner learner, QuorumPacket report, long nowMs) {
+    public void onReport(Learner learner, long nowMs) {
         if (leadership != null && learner.isOurs()) {
-            learner.reports().onReceived(nowMs, report.data());
+            learner.reports().onReceived(nowMs);
         }
     }
 

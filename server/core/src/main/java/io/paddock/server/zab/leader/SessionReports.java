@@ -2,7 +2,6 @@ package io.paddock.server.zab.leader;
 
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.zab.wire.Touch;
 import java.util.ArrayDeque;
 import java.util.Set;
 import java.util.SortedSet;
@@ -27,24 +26,17 @@ public final class SessionReports {
      */
     static final int EXPIRING_MAX = 8_000;
 
-    /** @param touches the data of the response; null on the sending server */
-    @SuppressWarnings("ArrayRecordComponent") // Reports are never compared.
-    private record Report(long ms, byte[] touches) {
-        boolean namesAny(Set<Long> sessions) {
-            return !sessions.isEmpty()
-                    && Touch.readAll(touches).stream().anyMatch(touch -> sessions.contains(touch.sessionId()));
-        }
-    }
+    /** The times of the unconfirmed reports. */
+    private final ArrayDeque<Long> unconfirmed = new ArrayDeque<>();
 
-    private final ArrayDeque<Report> unconfirmed = new ArrayDeque<>();
     private long confirmed;
 
     public void onSent(long ms) {
-        unconfirmed.add(new Report(ms, null));
+        unconfirmed.add(ms);
     }
 
-    void onReceived(long ms, byte[] touches) {
-        unconfirmed.add(new Report(ms, touches));
+    void onReceived(long ms) {
+        unconfirmed.add(ms);
     }
 
     boolean hasConfirmed() {
@@ -53,7 +45,7 @@ public final class SessionReports {
 
     public boolean hasUnconfirmedBefore(long ms) {
         return unconfirmed.stream()
-                        .mapToLong(Report::ms)
+                        .mapToLong(Long::longValue)
                         .filter(time -> time != NEVER)
                         .findFirst()
                         .orElse(ms)
@@ -62,18 +54,15 @@ public final class SessionReports {
 
     /**
      * Called on the receiver of the reports. Returns the data of a PING that confirms further reports, or null if there are none. The PING
-     * also lists the expiring sessions, unless the list is too long or the sender does not support it. Without the list, confirmation stops
-     * at the first report that names an expiring session, until the expiry is committed.
-     *
-     * @param understandsExpiring whether the sender of the reports reads the list
+     * also lists the expiring sessions. A confirmation is unsafe without that list, so nothing is confirmed while the list is too long.
      */
-    byte[] confirm(ReportConfirmation confirmation, boolean understandsExpiring) {
+    byte[] confirm(ReportConfirmation confirmation) {
         Set<Long> expiring = confirmation.expiring();
-        boolean includesExpiring = understandsExpiring && expiring.size() <= EXPIRING_MAX;
+        if (expiring.size() > EXPIRING_MAX) {
+            return null;
+        }
         long before = confirmed;
-        while (!unconfirmed.isEmpty()
-                && unconfirmed.peek().ms < confirmation.beforeMs()
-                && (includesExpiring || !unconfirmed.peek().namesAny(expiring))) {
+        while (!unconfirmed.isEmpty() && unconfirmed.peek() < confirmation.beforeMs()) {
             unconfirmed.remove();
             confirmed++;
         }
@@ -81,7 +70,7 @@ public final class SessionReports {
             return null;
         }
         WireOutput out = new WireOutput(Long.BYTES).int64(confirmed);
-        if (includesExpiring && !expiring.isEmpty()) {
+        if (!expiring.isEmpty()) {
             out.int32(expiring.size());
             expiring.forEach(out::int64);
         }
@@ -101,7 +90,7 @@ public final class SessionReports {
         }
         long latestMs = NEVER;
         for (; confirmed < count && !unconfirmed.isEmpty(); confirmed++) {
-            latestMs = Math.max(latestMs, unconfirmed.remove().ms);
+            latestMs = Math.max(latestMs, unconfirmed.remove());
         }
         return new ReportConfirmation(latestMs, expiring);
     }

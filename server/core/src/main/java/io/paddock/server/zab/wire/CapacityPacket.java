@@ -6,7 +6,7 @@ import io.paddock.server.space.Capacity;
 
 /**
  * The CAPACITY packet. A leader sends the ensemble's storage capacity to each serving learner whose {@link LearnerInfo} included a
- * capacity. A learner sends its own capacity only after it has received this packet. So ZooKeeper and older releases never receive the
+ * capacity. A learner sends its own capacity only after it has received this packet. So ZooKeeper never receives the
  * packet.
  */
 public final class CapacityPacket {

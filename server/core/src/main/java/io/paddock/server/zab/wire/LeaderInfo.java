@@ -19,32 +19,24 @@ import io.paddock.common.wire.WireOutput;
  * and int32 recovery if there is one. Together they must stay shorter than a leadership.
  *
  * @param leadership null if the leader writes no session markers
- * @param keeperWrites the flag {@value #KEEPER_WRITES}: the leader understands the writes of ClickHouse Keeper's extensions
- * @param raiseVersions the flag {@value #RAISE_VERSIONS}: the leader understands that request
+ * @param extensions both flags in {@value #EXTENSIONS}: the leader understands the writes of ClickHouse Keeper's extensions, and {@code raiseVersions}
  * @param recovery the fingerprint of the recovery that the leader's data descends from; 0 if there is none, or the leader does not say
  * @param sessionAges the flag {@value #SESSION_AGES}: the leader sends the ages of sessions to this learner
  */
-public record LeaderInfo(
-        boolean ours,
-        Leadership leadership,
-        boolean keeperWrites,
-        boolean raiseVersions,
-        int recovery,
-        boolean sessionAges) {
+public record LeaderInfo(boolean ours, Leadership leadership, boolean extensions, int recovery, boolean sessionAges) {
 
     private static final int OURS = 0x5041_4431;
-    private static final int KEEPER_WRITES = 1;
-    private static final int RAISE_VERSIONS = 2;
+    private static final int EXTENSIONS = 1 | 2;
     private static final int SESSION_AGES = 4;
 
     /** A leader that sends no session ages. */
-    public LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrites, boolean raiseVersions, int recovery) {
-        this(ours, leadership, keeperWrites, raiseVersions, recovery, false);
+    public LeaderInfo(boolean ours, Leadership leadership, boolean extensions, int recovery) {
+        this(ours, leadership, extensions, recovery, false);
     }
 
-    /** A leader that sends no flags. */
+    /** The short form, without flags. A leader sends it at a zxid rollover, and before a recovered snapshot. */
     public LeaderInfo(boolean ours, Leadership leadership) {
-        this(ours, leadership, false, false, 0);
+        this(ours, leadership, false, 0);
     }
 
     /** @param data null from leaders that say nothing */
@@ -60,16 +52,11 @@ public record LeaderInfo(
         int flags = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
         int recovery = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
         return new LeaderInfo(
-                ours,
-                leadership,
-                (flags & KEEPER_WRITES) != 0,
-                (flags & RAISE_VERSIONS) != 0,
-                recovery,
-                (flags & SESSION_AGES) != 0);
+                ours, leadership, (flags & EXTENSIONS) == EXTENSIONS, recovery, (flags & SESSION_AGES) != 0);
     }
 
     public LeaderInfo withSessionAges(boolean sendsAges) {
-        return new LeaderInfo(ours, leadership, keeperWrites, raiseVersions, recovery, sendsAges);
+        return new LeaderInfo(ours, leadership, extensions, recovery, sendsAges);
     }
 
     public byte[] toBytes() {
@@ -80,9 +67,7 @@ public record LeaderInfo(
         if (leadership != null) {
             out.int64(leadership.firstEpoch()).int64(leadership.markersAfterEpoch());
         }
-        int flags = (keeperWrites ? KEEPER_WRITES : 0)
-                | (raiseVersions ? RAISE_VERSIONS : 0)
-                | (sessionAges ? SESSION_AGES : 0);
+        int flags = (extensions ? EXTENSIONS : 0) | (sessionAges ? SESSION_AGES : 0);
         if (flags != 0 || recovery != 0) {
             out.int32(flags);
         }

@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 /**
  * The member lists that may have committed the latest transactions after a recovery (a run of {@code paddock recover}). A new leader needs
  * followers from each of these lists; see {@code VoterGuard}. A server keeps the lists in its data directory. A leader appends them to its
- * own member list in NEWLEADER as comments, which ZooKeeper and earlier releases skip.
+ * own member list in NEWLEADER as comments, which ZooKeeper skips.
  *
  * @param recovery a hash that identifies the recovery ({@code RecoveryId.fingerprint}). The lists do not apply to any other history, such
  *     as one that an operator has restored.
  * @param lists the member lists, with the leader's own list last. The other lists are present only until that leader is known to be
  *     established. Empty once the recovery has ended.
- * @param usual the list from before the first {@code paddock recover}, or null if it is unknown. Release 1.2.0 ignores and drops it.
+ * @param usual the list from before the first {@code paddock recover}, or null if it is unknown.
  * @param cutoff the data loss that the operator has accepted; null unless {@code paddock recover} has written this record. It matters only
  *     until the recovery has a leader.
  */

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * The data loss that an operator has accepted with {@code paddock recover}: the writes after {@code zxid}, up to {@code timeMs}. It is
- * written as a comment in a member list, which ZooKeeper and earlier releases skip.
+ * written as a comment in a member list, which ZooKeeper skips.
  *
  * @param zxid the last zxid on the server where the command ran
  * @param timeMs when the command ran

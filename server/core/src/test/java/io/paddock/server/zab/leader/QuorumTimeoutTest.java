@@ -13,7 +13,6 @@ import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.ClientSide;
 import io.paddock.server.zab.peer.ZabOptions;
-import io.paddock.server.zab.wire.LearnerInfo;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,24 @@ class QuorumTimeoutTest {
     private boolean keepsConnections = true;
 
     @Test
+    void withDeadlinesEverywhereTheLeaderWaitsForTheSyncLimit() {
+        lead(3, true);
+        assertThat(msUntilItResigns()).isBetween(10_000L, 12_300L);
+    }
+
+    @Test
+    void aZooKeeperObserverHasNoDeadlinesAndShortensTheWait() {
+        lead(3, true);
+        role = role.onLinked(4, EnsembleRole.INBOUND, nowMs, world);
+        receive(4, Zab.observerInfo(4));
+        receive(4, Zab.ackEpoch(z("1.3"), 1));
+        receive(4, QuorumPacket.of(PacketType.ACK, z("2.0")));
+        assertThat(msUntilItResigns()).isBetween(2_900L, 3_200L);
+    }
+
+    @Test
     void followersWithoutDeadlinesAreGivenTheirLimitAndHalfATimeout() {
+        keepsConnections = false;
         lead(3, true);
         assertThat(msUntilItResigns()).isBetween(2_900L, 3_200L);
     }
@@ -50,6 +66,7 @@ class QuorumTimeoutTest {
 
     @Test
     void aFollowerThatHasOnlyReceivedTheEpochDoesNotCountTowardTheQuorum() {
+        keepsConnections = false;
         lead(3, true);
         join(3, true);
         assertThat(msUntilItResigns()).isBetween(2_900L, 3_200L);
@@ -57,6 +74,7 @@ class QuorumTimeoutTest {
 
     @Test
     void theLeaderWaitsForADisconnectedFollowerWhileTheOtherIsPaused() {
+        keepsConnections = false;
         lead(3, true);
         join(3, true);
         receive(3, Zab.ackEpoch(z("1.3"), 1));
@@ -98,9 +116,9 @@ class QuorumTimeoutTest {
 
     /** Its link has the number of the server. */
     private void join(long sid, boolean ours) {
-        LearnerInfo info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, ours, LearnerInfo.UNTOLD, false, null);
+        byte[] info = Zab.learnerInfo(sid, ours, 0);
         role = role.onLinked(sid, EnsembleRole.INBOUND, nowMs, world);
-        receive(sid, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("1.0"), info.toBytes()));
+        receive(sid, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("1.0"), info));
     }
 
     private void receive(long link, QuorumPacket packet) {

@@ -2,9 +2,7 @@ package io.paddock.server.zab.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.zab.wire.Touch;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,13 +17,13 @@ class SessionReportsTest {
     void reportSessionsOneToThree() {
         for (long id = 1; id <= 3; id++) {
             sender.onSent(10 * id);
-            receiver.onReceived(100 * id, Touch.toBytes(List.of(new Touch(id, 4_000))));
+            receiver.onReceived(100 * id);
         }
     }
 
     @Test
     void aConfirmationListsTheExpiringSessions() {
-        byte[] data = receiver.confirm(before(400, 2, 9), true);
+        byte[] data = receiver.confirm(before(400, 2, 9));
 
         assertThat(HexFormat.of().formatHex(data))
                 .isEqualTo("0000000000000003" + "00000002" + "0000000000000002" + "0000000000000009");
@@ -33,19 +31,12 @@ class SessionReportsTest {
     }
 
     @Test
-    void anOlderServerWaitsFromTheFirstReportThatNamesAnExpiringSession() {
-        assertThat(receiver.confirm(before(400, 2, 9), false)).asHexString().isEqualTo("0000000000000001");
-        assertThat(receiver.confirm(before(500, 2, 9), false)).isNull();
-        assertThat(receiver.confirm(before(600, 9), false)).asHexString().isEqualTo("0000000000000003");
-    }
-
-    @Test
-    void aReportAlsoWaitsIfTheListWouldBeTooLong() {
+    void reportsWaitWhileTheListIsTooLong() {
         long[] expiring =
                 LongStream.rangeClosed(2, 2 + SessionReports.EXPIRING_MAX).toArray();
 
-        assertThat(sender.onConfirmation(receiver.confirm(before(400, expiring), true)))
-                .isEqualTo(before(10));
+        assertThat(receiver.confirm(before(400, expiring))).isNull();
+        assertThat(sender.onConfirmation(receiver.confirm(before(400, 9)))).isEqualTo(before(30, 9));
     }
 
     private static ReportConfirmation before(long ms, long... expiring) {

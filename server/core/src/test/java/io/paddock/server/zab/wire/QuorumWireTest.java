@@ -12,7 +12,9 @@ import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.txn.LoggedTxn;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -115,21 +117,19 @@ class QuorumWireTest {
         assertThatThrownBy(() -> Revalidation.Answer.read(new byte[8])).isInstanceOf(MalformedRecord.class);
     }
 
-    private static final LearnerInfo WITH_CAPACITY =
-            new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 3, true, 4, true, new Capacity(5, DiskLevel.DELETES_ONLY));
+    private static final LearnerInfo WITH_CAPACITY = new LearnerInfo(
+            2, LearnerInfo.PROTOCOL_VERSION, 3, 4, new Capacity(5, DiskLevel.DELETES_ONLY), false, 0, false);
 
     @Test
-    void aCapacityFollowsTheFieldsThatOlderReleasesRead() {
+    void aPaddockLearnerAppendsItsFlagsAndItsCapacity() {
         String capacity = "0000000000000005" + "00000002";
-        String older =
-                "0000000000000002" + "00010000" + "0000000000000003" + "50414431" + "0000000000000004" + "00000001";
+        String start =
+                "0000000000000002" + "00010000" + "0000000000000003" + "50414431" + "0000000000000004" + "0000000d";
         byte[] data = WITH_CAPACITY.toBytes();
-        assertThat(HexFormat.of().formatHex(data)).isEqualTo(older + capacity);
+        assertThat(HexFormat.of().formatHex(data)).isEqualTo(start + capacity);
         assertThat(LearnerInfo.read(data)).isEqualTo(WITH_CAPACITY);
         assertThat(LearnerInfo.read(Arrays.copyOf(data, data.length + 9))).isEqualTo(WITH_CAPACITY);
-        for (int length = 20; length < data.length; length++) {
-            assertThat(LearnerInfo.read(Arrays.copyOf(data, length)).capacity()).isNull();
-        }
+        assertThat(LearnerInfo.read(Arrays.copyOf(data, 20)).ours()).isFalse();
 
         QuorumPacket packet = CapacityPacket.of(WITH_CAPACITY.capacity());
         assertThat(packet.code()).isEqualTo(120);
@@ -137,20 +137,32 @@ class QuorumWireTest {
     }
 
     @Test
+    void aPaddockLearnerWithoutARequiredFlagIsRefused() {
+        byte[] data = WITH_CAPACITY.toBytes();
+        List<byte[]> lacking = new ArrayList<>(List.of(Arrays.copyOf(data, 24), Arrays.copyOf(data, 32)));
+        for (int flag : new int[] {1, 4, 8}) {
+            lacking.add(ByteBuffer.wrap(data.clone()).putInt(32, 13 - flag).array());
+        }
+        assertThat(lacking)
+                .allSatisfy(info -> assertThatThrownBy(() -> LearnerInfo.read(info))
+                        .isInstanceOf(MalformedRecord.class)
+                        .hasMessageContainingAll("server 2", "too old", "Upgrade it"));
+    }
+
+    @Test
+    void aLeaderAcceptsExtensionsOnlyWithBothFlags() {
+        byte[] data = new LeaderInfo(true, null, true, 0).toBytes();
+        assertThat(data).asHexString().isEqualTo("00010000" + "50414431" + "00000003");
+        assertThat(LeaderInfo.read(data).extensions()).isTrue();
+        assertThat(LeaderInfo.read(ByteBuffer.wrap(data).putInt(8, 1).array()).extensions())
+                .isFalse();
+        assertThat(LeaderInfo.read(Arrays.copyOf(data, 8))).isEqualTo(new LeaderInfo(true, null));
+    }
+
+    @Test
     void theSizeOfALogPartFollowsTheCapacity() {
-        LearnerInfo info = new LearnerInfo(
-                2,
-                LearnerInfo.PROTOCOL_VERSION,
-                3,
-                true,
-                4,
-                true,
-                WITH_CAPACITY.capacity(),
-                false,
-                6,
-                false,
-                false,
-                false);
+        LearnerInfo info =
+                new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 3, 4, WITH_CAPACITY.capacity(), false, 6, false);
         byte[] data = info.toBytes();
 
         assertThat(HexFormat.of().formatHex(data))
@@ -181,7 +193,7 @@ class QuorumWireTest {
     void theWindowEndsBothPackets() {
         Capacity plain = WITH_CAPACITY.capacity();
         Capacity windowed = new Capacity(plain.treeBytes(), plain.disk(), 7);
-        LearnerInfo info = new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 3, true, 4, true, windowed);
+        LearnerInfo info = new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 3, 4, windowed, false, 0, false);
         HexFormat hex = HexFormat.of();
         String capacity = hex.formatHex(CapacityPacket.of(plain).data());
 
