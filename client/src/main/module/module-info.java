@@ -1,4 +1,4 @@
-/** The client library. It exports its internal packages too, as the automatic module of earlier releases did. */
+/** The client library. It exports only the packages that hold public API. */
 open module io.paddock.client {
     requires transitive io.paddock.common;
     requires transitive io.netty.transport;
@@ -9,14 +9,6 @@ open module io.paddock.client {
     requires org.slf4j;
 
     exports io.paddock.client;
-    exports io.paddock.client.compound;
     exports io.paddock.client.recipes;
-    exports io.paddock.client.recipes.claims;
-    exports io.paddock.client.recipes.support;
-    exports io.paddock.client.session;
-    exports io.paddock.client.session.callback;
-    exports io.paddock.client.session.codec;
-    exports io.paddock.client.support;
     exports io.paddock.client.transport;
-    exports io.paddock.client.watch;
 }

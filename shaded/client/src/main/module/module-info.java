@@ -7,16 +7,8 @@ open module io.paddock.client {
     requires static jdk.jfr;
 
     exports io.paddock.client;
-    exports io.paddock.client.compound;
     exports io.paddock.client.recipes;
-    exports io.paddock.client.recipes.claims;
-    exports io.paddock.client.recipes.support;
-    exports io.paddock.client.session;
-    exports io.paddock.client.session.callback;
-    exports io.paddock.client.session.codec;
-    exports io.paddock.client.support;
     exports io.paddock.client.transport;
-    exports io.paddock.client.watch;
 
     // ChannelSetup and ClientLoop expose these types.
     exports io.paddock.shaded.client.io.netty.buffer;

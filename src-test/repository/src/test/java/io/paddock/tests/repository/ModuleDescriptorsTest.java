@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** No compiler reads the module descriptors. A package that is not exported would fail only at run time, on the module path. */
 class ModuleDescriptorsTest {
 
-    /** The automatic modules of earlier releases were open, so programs may pass a {@code Stat} to a library that reads its fields. */
+    /** Programs may pass a {@code Stat} to a library that reads its fields. */
     @ParameterizedTest
     @CsvSource({"common", "client", "shaded/client", "client/micrometer"})
     void theModuleIsOpenToReflection(String module) {
@@ -24,9 +25,16 @@ class ModuleDescriptorsTest {
                 .contains("\nopen module ");
     }
 
+    /** The server uses the internal packages of {@code common}, and may be on the class path. So that module exports all its packages. */
     @ParameterizedTest
-    @CsvSource({"common, common", "client, client", "shaded/client, client", "client/micrometer, client/micrometer"})
-    void theDescriptorExportsExactlyThePackagesOfTheSources(String module, String sources) throws IOException {
+    @CsvSource({
+        "common, common, ''",
+        "client, client, public API",
+        "shaded/client, client, public API",
+        "client/micrometer, client/micrometer, public API"
+    })
+    void theDescriptorExportsExactlyThePackagesThatOthersUse(String module, String sources, String mark)
+            throws IOException {
         List<String> exported =
                 Files.readAllLines(Installation.repository().resolve(module + "/src/main/module/module-info.java"))
                         .stream()
@@ -34,11 +42,16 @@ class ModuleDescriptorsTest {
                         .filter(line -> line.startsWith("exports ") && !line.contains(".shaded."))
                         .toList();
         Path root = Installation.repository().resolve(sources + "/src/main/java");
-        assertThat(exported)
-                .hasSameElementsAs(FileTree.walk(root).stream()
-                        .filter(file -> file.endsWith("package-info.java"))
-                        .map(file -> root.relativize(file.getParent()).toString())
-                        .map(directory -> "exports " + directory.replace(File.separatorChar, '.') + ";")
-                        .toList());
+        List<String> expected = new ArrayList<>();
+        for (Path file : FileTree.walk(root)) {
+            if (file.endsWith("package-info.java")
+                    && Files.readString(file)
+                            .replace("Public API", "public API")
+                            .contains(mark)) {
+                expected.add("exports "
+                        + root.relativize(file.getParent()).toString().replace(File.separatorChar, '.') + ";");
+            }
+        }
+        assertThat(exported).isNotEmpty().hasSameElementsAs(expected);
     }
 }
