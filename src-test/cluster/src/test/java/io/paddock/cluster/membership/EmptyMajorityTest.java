@@ -84,6 +84,35 @@ class EmptyMajorityTest {
         }
     }
 
+    /** The leader has the same zxids and more, so it sends a DIFF. Only the digests show that the histories differ. */
+    @Test
+    void aFormerStandaloneServerExitsBesideTheLongerHistoryOfAnotherStandaloneServer() throws Exception {
+        prepare(Installation.paddock());
+        writeStandalone(Installation.paddock());
+        try (ServerProcess other = ServerSetup.of(Installation.paddock(), ensemble.directoryOf(2))
+                        .shortLived()
+                        .start();
+                Client client = Client.open(other.connectString())) {
+            for (int i = 0; i < 5; i++) {
+                client.blocking().create(NewNode.persistent("/other" + i));
+            }
+        }
+        FileTree.copy(ensemble.dataOf(2), ensemble.dataOf(3));
+        ensemble.begin(List.of(2L, 3L));
+        ensemble.awaitServing(LIMIT);
+
+        ensemble.server(1).begin();
+        ensemble.server(1).awaitLog(LIMIT, "but the leader that proposed it computed");
+        assertThat(ensemble.server(1).log()).doesNotContain("keeps running");
+        assertThat(ensemble.server(1).awaitExit()).isNotZero();
+        assertThat(ensemble.server(1).log()).contains("To keep these writes", "To take the ensemble's data");
+
+        ensemble.server(1).begin();
+        assertThat(ensemble.server(1).awaitExit()).isNotZero();
+        assertThat(ensemble.server(1).log()).contains("An operator must decide which data is correct");
+        assertThat(ensemble.dataOf(1).resolve("log.1")).exists();
+    }
+
     @Test
     void serversWithoutVersion2WaitForTheThirdUntilInit() throws Exception {
         prepare(Installation.paddock());

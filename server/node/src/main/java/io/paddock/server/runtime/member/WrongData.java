@@ -51,7 +51,8 @@ final class WrongData {
         String finding = "after transaction " + Zxid.toHex(zxid) + " the tree of this server has the digest "
                 + Long.toUnsignedString(digest) + ", but the leader that proposed it computed "
                 + Long.toUnsignedString(expectedDigest);
-        if (!paddockLeader) {
+        // A mismatch is the only sign that a leader with the same zxids lacks a standalone server's writes.
+        if (!paddockLeader && !history.guardsStandaloneWrites()) {
             counters.increment(Metric.DIGEST_MISMATCHES_COUNT);
             LOG.error(
                     "Digests differ: {}. The leader may be a ZooKeeper server, whose digest can be wrong, so this server keeps running. If no other server logs this mismatch, stop this server and start it with an empty data directory.",

@@ -216,8 +216,8 @@ public final class HistoryKeeper {
             // The leader's history has the same zxids as the standalone one, so the leader has sent a DIFF.
             String dispute =
                     "The leader's data does not continue what this server wrote as a standalone server. To keep"
-                            + " those writes, first cut the log with paddock log --chop --zxid "
-                            + Zxid.toHex(guard.lastZxid());
+                            + " those writes, first cut the data after zxid " + Zxid.toHex(guard.lastZxid())
+                            + " (steps 3 and 4 of docs/runbooks/corrupt-data.md#a-standalone-server-is-corrupt)";
             return declare(
                     () -> quarantine.declareDisputed(dispute),
                     dispute + ", and remove " + quarantine.marker() + ".\n  " + guard.advice());
