@@ -3,6 +3,7 @@ package io.paddock.client.cli.access;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.AuthId;
@@ -27,8 +28,9 @@ public final class WhoAmICommand implements Command {
 
         @Override
         public Object json() {
-            record Identity(String scheme, String user) {}
-            return ids.stream().map(id -> new Identity(id.scheme(), id.id())).toList();
+            return ids.stream()
+                    .map(id -> Fields.of("scheme", id.scheme()).and("user", id.id()))
+                    .toList();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.paddock.client.cli.command;
 
 import io.paddock.client.ClientException;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
@@ -29,7 +30,11 @@ public final class Failures {
 
         @Override
         public Object json() {
-            return this;
+            return Fields.of("error", error)
+                    .and("code", code)
+                    .and("path", path)
+                    .and("message", message)
+                    .and("hint", hint);
         }
     }
 

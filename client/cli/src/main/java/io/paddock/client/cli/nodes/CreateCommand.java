@@ -9,6 +9,7 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.PathCheck;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.Acl;
@@ -43,7 +44,7 @@ public final class CreateCommand implements Command {
 
         @Override
         public Object json() {
-            return new PathView(created.path());
+            return Fields.of("path", created.path());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.client.cli.nodes;
 
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 
@@ -13,6 +14,6 @@ record PathView(String path) implements View {
 
     @Override
     public Object json() {
-        return this;
+        return Fields.of("path", path);
     }
 }

@@ -27,13 +27,13 @@ public final class ListQuotaCommand implements Command {
 
         @Override
         public Object json() {
-            record Limits(long count, long bytes, long hardCount, long hardBytes) {}
-            record Usage(long count, long bytes) {}
-            long hardCount = limits.hard().getOrDefault(QuotaText.COUNT_HARD, -1L);
-            long hardBytes = limits.hard().getOrDefault(QuotaText.BYTES_HARD, -1L);
+            Fields allowed = Fields.of("count", limits.count())
+                    .and("bytes", limits.bytes())
+                    .and("hardCount", limits.hard().getOrDefault(QuotaText.COUNT_HARD, -1L))
+                    .and("hardBytes", limits.hard().getOrDefault(QuotaText.BYTES_HARD, -1L));
             return Fields.of("path", path)
-                    .and("limits", new Limits(limits.count(), limits.bytes(), hardCount, hardBytes))
-                    .and("usage", new Usage(usage.count(), usage.bytes()));
+                    .and("limits", allowed)
+                    .and("usage", Fields.of("count", usage.count()).and("bytes", usage.bytes()));
         }
     }
 

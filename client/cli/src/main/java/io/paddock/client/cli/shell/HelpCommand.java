@@ -83,10 +83,13 @@ final class HelpCommand implements Command {
 
         @Override
         public Object json() {
-            record Page(String name, String usage, String summary, Fields options, List<String> examples) {}
             Fields options = new Fields();
             optionsOf(spec).forEach(option -> options.and(OptionTable.head(option), option.getDescription()));
-            return new Page(spec.name(), spec.usage().strip(), spec.summary(), options, spec.examples());
+            return Fields.of("name", spec.name())
+                    .and("usage", spec.usage().strip())
+                    .and("summary", spec.summary())
+                    .and("options", options)
+                    .and("examples", spec.examples());
         }
     }
 

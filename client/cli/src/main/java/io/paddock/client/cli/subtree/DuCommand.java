@@ -5,6 +5,7 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.UnreadableZnodes;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
@@ -46,8 +47,7 @@ public final class DuCommand implements Command {
 
         @Override
         public Object json() {
-            record Size(String path, long bytes, long nodes) {}
-            return new Size(path, bytes, nodes);
+            return Fields.of("path", path).and("bytes", bytes).and("nodes", nodes);
         }
     }
 

@@ -115,9 +115,10 @@ record ExportedNode(
         if (ephemeral) {
             fields.and("ephemeral", true);
         }
-        record Entry(String scheme, String id, int perms) {}
-        List<Entry> entries = acl.stream()
-                .map(entry -> new Entry(entry.id().scheme(), entry.id().id(), entry.perms()))
+        List<Fields> entries = acl.stream()
+                .map(entry -> Fields.of("scheme", entry.id().scheme())
+                        .and("id", entry.id().id())
+                        .and("perms", entry.perms()))
                 .toList();
         return Json.line(fields.and("acl", entries));
     }

@@ -8,6 +8,7 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.Screen;
+import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Hex;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Style;
@@ -50,8 +51,10 @@ public final class WatchCommand implements Command {
 
         @Override
         public Object json() {
-            record Event(long time, String kind, String path, String zxid) {}
-            return new Event(time.toEpochMilli(), event.kind().name(), event.path(), Hex.number(event.zxid()));
+            return Fields.of("time", time.toEpochMilli())
+                    .and("kind", event.kind().name())
+                    .and("path", event.path())
+                    .and("zxid", Hex.number(event.zxid()));
         }
     }
 
