@@ -613,13 +613,13 @@ class BackupTest {
     }
 
     @Test
-    void anExportEscapesOnlyCharactersOutsideTheBmp() throws IOException {
+    void anExportWritesTextWithoutEscapes() throws IOException {
         byte[] data = "é 😀".getBytes(StandardCharsets.UTF_8);
         server.add(new Txn.Create(OpCode.CREATE, Path.of("/text"), data, Acl.OPEN, false, -1, 0));
         take();
         java.nio.file.Path file = folder.resolve("text.jsonl");
         call(target, "", "export", backups, "/text", file);
-        assertThat(Files.readString(file)).contains("\"data\":\"é \\uD83D\\uDE00\"");
+        assertThat(Files.readString(file)).contains("\"data\":\"é 😀\"");
     }
 
     @ParameterizedTest
