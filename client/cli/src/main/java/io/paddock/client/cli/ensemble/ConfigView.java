@@ -25,8 +25,9 @@ record ConfigView(NodeData config, String heading, boolean clientView, boolean w
 
     @Override
     public Object json() {
+        // A stat has its own field "version".
         return Fields.of("path", Client.CONFIG_PATH)
-                .and("version", version())
+                .and(withStat ? "configVersion" : "version", version())
                 .and("servers", servers())
                 .andStat(withStat ? config.stat() : null);
     }

@@ -1,31 +1,18 @@
 package io.paddock.client.cli.output;
 
 import io.paddock.common.Stat;
-import java.util.AbstractMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
+import java.util.LinkedHashMap;
 
-/**
- * A JSON object that needs no record of its own, or that has optional fields. Unlike other maps it can have a name twice, because
- * {@code config -s} prints the {@code version} of both the configuration and the znode. Owned by the thread that builds it.
- */
-public final class Fields extends AbstractMap<String, Object> {
-
-    private final Set<Map.Entry<String, Object>> entries = new LinkedHashSet<>();
+/** A JSON object that needs no record of its own, or that has optional fields. Owned by the thread that builds it. */
+public final class Fields extends LinkedHashMap<String, Object> {
 
     public static Fields of(String name, Object value) {
         return new Fields().and(name, value);
     }
 
     public Fields and(String name, Object value) {
-        entries.add(new SimpleImmutableEntry<>(name, value));
+        put(name, value);
         return this;
-    }
-
-    @Override
-    public Set<Map.Entry<String, Object>> entrySet() {
-        return entries;
     }
 
     /** Adds the fields of a stat, unless it is null. Zxids and the owner are hexadecimal, and times are in ms since 1970. */

@@ -26,12 +26,6 @@ class JsonTest {
     }
 
     @Test
-    void aRepeatedNameIsWrittenTwice() {
-        assertThat(Json.line(Fields.of("version", "1f").and("version", 0)))
-                .isEqualTo("{\"version\":\"1f\",\"version\":0}\n");
-    }
-
-    @Test
     void onlyAnAsciiLineEscapesOtherCharacters() {
         assertThat(Json.line("é")).isEqualTo("\"é\"\n");
         assertThat(Json.asciiLine("é")).isEqualTo("\"\\u00E9\"\n");

@@ -91,6 +91,11 @@ class JsonTest {
     }
 
     @Test
+    void theConfigurationAndItsZnodeHaveSeparateVersions() throws IOException {
+        assertThat(run("config -s").out()).containsOnlyOnce("\"version\":").contains("\"configVersion\":");
+    }
+
+    @Test
     void failuresAreJsonToo() throws IOException {
         assertThat(run("get /nope").err())
                 .isEqualTo(
