@@ -10,6 +10,7 @@ import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.LeaderTransfer;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -63,8 +64,17 @@ final class SpaceFaults {
         this.fillsDisks = fillsFast || luck.chance(0.3);
         long smallTree = luck.chance(0.7) ? luck.between(TREE_BYTES_MIN, 20_000) : luck.between(20_000, 200_000);
         this.treeBytes = fillsDisks ? FillingDisks.DISK_BYTES_MAX : smallTree;
-        this.zooKeeperChance = luck.chance(0.4) && !fillsDisks ? 0.25 : 0;
+        this.zooKeeperChance = luck.chance(0.4) && !fillsDisks && suitsZooKeeper(simulation.world()) ? 0.25 : 0;
         this.countLimitChance = luck.chance(0.4) ? 0.7 : 0;
+    }
+
+    /**
+     * Two checks cannot hold beside ZooKeeper. Each zxid rollover takes an election, so a small counter leaves no lasting leader (L9). An
+     * observer master cannot return a late write to a ZooKeeper observer, so that write is executed (S10).
+     */
+    private static boolean suitsZooKeeper(SimWorld world) {
+        return world.zabOptions().counterMax() == ZabOptions.COUNTER_MAX
+                && !world.variant().observers().hasMasters();
     }
 
     void start() {
@@ -140,8 +150,6 @@ final class SpaceFaults {
                 requireWritesWithOneFullDisk();
                 return;
             }
-            // Beside ZooKeeper, a zxid rollover takes an election.
-            simulation.runUntil(AGREEMENT_MS, () -> agree(simulation));
         }
         throw new Broken("Q7", "an operator cannot keep a connection");
     }
