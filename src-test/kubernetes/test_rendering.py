@@ -25,6 +25,7 @@ EVERYTHING = {
     "serviceMonitor": {"enabled": True, "labels": {"release": "true"}},
     "backup": {"claimName": "123"},
     "restore": {"pod": 0},
+    "stopped": True,
     "storage": {"className": "123", "subPath": "123", "log": {"size": "1Gi", "className": "456"}},
     "sasl": {"secretName": "456", "clients": "require", "quorum": "require"},
     "prometheusRule": {"enabled": True, "labels": {"release": "true"}},
@@ -202,7 +203,7 @@ class RenderingTest(unittest.TestCase):
             self.assertTrue(selects({"owner": "yes"}, item["metadata"]), item["metadata"])
 
     def test_recovery_job_has_the_configuration_and_the_volumes_of_its_server(self):
-        values = {**EVERYTHING, "replicas": 5, "stopped": True, "recovery": {"pod": 4, "step": "apply", "args": ["--epoch", 2000000]}}
+        values = {**EVERYTHING, "replicas": 5, "recovery": {"pod": 4, "step": "apply", "args": ["--epoch", 2000000]}}
         objects = render(values)
         job, server = (objects[name]["spec"]["template"]["spec"] for name in ("Job/paddock-recovery", "StatefulSet/paddock"))
         self.assertEqual(" ".join(job["containers"][0]["args"]), "paddock recover --voters 1,2,3,4,5 --apply --epoch 2000000")
@@ -214,7 +215,7 @@ class RenderingTest(unittest.TestCase):
             helm("template", "paddock", CHART, "--is-upgrade", values={"stopped": True, "recovery": {"pod": 0}})
 
     def test_recovery_job_has_the_labels_and_annotations_of_the_servers_but_not_their_app(self):
-        objects = render({**EVERYTHING, "stopped": True, "recovery": {"pod": 0}})
+        objects = render({**EVERYTHING, "recovery": {"pod": 0}})
         job, server = (objects[name]["spec"]["template"]["metadata"] for name in ("Job/paddock-recovery", "StatefulSet/paddock"))
         self.assertEqual(job["labels"], {**server["labels"], "app": "paddock-backup"})
         self.assertEqual(job["annotations"], EVERYTHING["podAnnotations"])
@@ -383,6 +384,7 @@ class RenderingTest(unittest.TestCase):
             ({"backup": {"claimName": "backups", "pod": 3}}, "ordinals 0 to 2"),
             ({"backup": {"schedule": "daily"}}, "schedule"),
             ({"restore": {"pod": 0}}, "needs backup.claimName"),
+            ({"restore": {"pod": 0}, "backup": {"claimName": "backups"}}, "needs stopped servers"),
             ({"recovery": {"pod": 0}}, "needs stopped servers"),
             ({"recovery": {"pod": 3}, "stopped": True}, "ordinals 0 to 2"),
             ({"recovery": {"pod": 0}, "stopped": True, "replicas": 1}, "restore a backup"),

@@ -3,6 +3,10 @@
 {{- fail "restore.pod must not become part of a release. Render the job with helm template --show-only templates/restore.yaml." }}
 {{- end }}
 {{- $_ := required "restore.pod needs backup.claimName." .Values.backup.claimName }}
+{{- /* The job's zoo.cfg names only one server, so the tool cannot find out whether the others still serve. */}}
+{{- if not .Values.stopped }}
+{{- fail "A restore needs stopped servers, because one restored server could erase the writes of the others. Upgrade the release with stopped=true first." }}
+{{- end }}
 {{- $name := include "paddock.name" . }}
 {{- $pod := int .Values.restore.pod -}}
 apiVersion: batch/v1
