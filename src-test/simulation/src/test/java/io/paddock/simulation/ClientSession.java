@@ -74,6 +74,8 @@ final class ClientSession implements SimSocket.Client {
     private boolean expired;
     private int lastXid;
     private boolean restartsXids;
+    /** Whether a write may still commit after a reconnect. The checks identify such a write by its xid, so the xids no longer restart. */
+    private boolean hasUnfencedWrites;
     private boolean authenticatesAfterWatches;
     private boolean allowsReadOnly;
     /** A read-only server has shown a state that is not committed. No history can check the rest of this session's responses. */
@@ -249,7 +251,7 @@ final class ClientSession implements SimSocket.Client {
         // The old connection of a local session is not fenced, so its writes can still commit. The checks need their
         // xids.
         requestsBeforeReconnect = scope.wasGlobalAtConnect() ? requests : 0;
-        lastXid = restartsXids && scope.wasGlobalAtConnect() ? 0 : lastXid;
+        lastXid = restartsXids && scope.wasGlobalAtConnect() && !hasUnfencedWrites ? 0 : lastXid;
         SetWatches setWatches = watches.onReconnect(luck.chance(0.5), caller);
         if (!authenticatesAfterWatches) {
             credentials.forEach(this::authenticate);
@@ -326,6 +328,10 @@ final class ClientSession implements SimSocket.Client {
                     id, xid, requests, lastWrite, body, caller, socket.peer().space());
             if (socket.wasOpenedEarly()) {
                 write.followsOnly(hasNewMarker);
+            }
+            if (socket.peer().relaysWritesAsZooKeeper()) {
+                hasUnfencedWrites = true;
+                world.witness().sentPastUnfencedMaster(id, requests);
             }
             lastWrite = write;
             scope.onSent(body);

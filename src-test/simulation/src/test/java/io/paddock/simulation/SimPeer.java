@@ -19,6 +19,7 @@ import io.paddock.server.txn.WriteResults;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Following;
+import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -247,6 +248,19 @@ final class SimPeer implements Party {
     /** Whether every process of this server writes markers, confirms reports and holds connections. */
     boolean alwaysKeepsConnections() {
         return closesConnectionsChance == 0 && !standalone && !space.hasImitatedZooKeeper();
+    }
+
+    /** Whether this server is behind an observer master, and one of the two imitates ZooKeeper. */
+    boolean relaysWritesAsZooKeeper() {
+        return up
+                && replicaRole() instanceof InSync role
+                && !role.master().leads()
+                && (space.imitatesZooKeeper()
+                        || world.workload()
+                                .peers()
+                                .get(role.master().sid())
+                                .space()
+                                .imitatesZooKeeper());
     }
 
     void planEdit(Ensemble later) {

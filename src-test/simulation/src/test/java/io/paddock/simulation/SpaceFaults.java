@@ -64,17 +64,8 @@ final class SpaceFaults {
         this.fillsDisks = fillsFast || luck.chance(0.3);
         long smallTree = luck.chance(0.7) ? luck.between(TREE_BYTES_MIN, 20_000) : luck.between(20_000, 200_000);
         this.treeBytes = fillsDisks ? FillingDisks.DISK_BYTES_MAX : smallTree;
-        this.zooKeeperChance = luck.chance(0.4) && !fillsDisks && suitsZooKeeper(simulation.world()) ? 0.25 : 0;
+        this.zooKeeperChance = luck.chance(0.4) && !fillsDisks ? 0.25 : 0;
         this.countLimitChance = luck.chance(0.4) ? 0.7 : 0;
-    }
-
-    /**
-     * Two checks cannot hold beside ZooKeeper. Each zxid rollover takes an election, so a small counter leaves no lasting leader (L9). An
-     * observer master cannot return a late write to a ZooKeeper observer, so that write is executed (S10).
-     */
-    private static boolean suitsZooKeeper(SimWorld world) {
-        return world.zabOptions().counterMax() == ZabOptions.COUNTER_MAX
-                && !world.variant().observers().hasMasters();
     }
 
     void start() {
@@ -131,7 +122,17 @@ final class SpaceFaults {
         if (disks != null) {
             disks.heal();
         }
+        if (simulation.world().zabOptions().counterMax() < ZabOptions.COUNTER_MAX) {
+            peers.stream().filter(peer -> peer.space().imitatesZooKeeper()).forEach(SpaceFaults::migrate);
+        }
         peers.forEach(peer -> peer.space().setDisk(DiskLevel.NORMAL));
+    }
+
+    /** Beside ZooKeeper each zxid rollover takes an election, so a small counter is a fault that lasts until the migration ends. */
+    private static void migrate(SimPeer peer) {
+        peer.kill("to run Paddock");
+        peer.space().limit(SpaceOptions.UNLIMITED);
+        peer.boot();
     }
 
     /** Fills the disks of a healthy ensemble at random, and then frees the disks and the tree. Call it when no client is left. */
@@ -159,11 +160,13 @@ final class SpaceFaults {
         SimPeer leader = peers.stream().filter(SimPeer::leads).findFirst().orElse(null);
         SimPeer full = leader == null || luck.chance(0.5) ? anyPeer() : leader;
         if (leader == null
-                || !BothEnsembles.inForce(leader.ensemble(), leader.proposed()).isQuorum(sid -> sid != full.sid())
-                || !canTransfer(simulation, leader, peer -> !peer.equals(full))) {
+                || !BothEnsembles.inForce(leader.ensemble(), leader.proposed()).isQuorum(sid -> sid != full.sid())) {
             return;
         }
         SteadyWriter writer = new SteadyWriter(simulation, luck.fork(), leader);
+        if (!full.space().imitatesZooKeeper() && !canTransfer(simulation, leader, peer -> !peer.equals(full))) {
+            writer.allowRefusalsBy(full);
+        }
         DiskLevel level = luck.chance(0.5) ? DiskLevel.NO_GROWTH : DiskLevel.DELETES_ONLY;
         simulation.agenda().after(luck.between(0, 500), () -> full.space().setDisk(level));
         simulation.run(luck.between(0, 500));

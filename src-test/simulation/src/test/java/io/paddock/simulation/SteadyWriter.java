@@ -19,7 +19,11 @@ final class SteadyWriter {
     private final Luck luck;
     private final ClientSession session;
     private boolean stopped;
-    private long created;
+    private long completed;
+    /** A server with a full disk that cannot transfer its leadership, or null. */
+    private SimPeer stuck;
+
+    private boolean stuckHasLed;
 
     /** Starts at that server. */
     SteadyWriter(Simulation simulation, Luck luck, SimPeer server) {
@@ -32,7 +36,13 @@ final class SteadyWriter {
         next();
     }
 
+    /** Accepts refusals for space once that server leads. The session must still survive, and each create still needs a response. */
+    void allowRefusalsBy(SimPeer server) {
+        stuck = server;
+    }
+
     private void next() {
+        stuckHasLed |= stuck != null && stuck.leads();
         if (stopped) {
             return;
         } else if (session.isExpired()) {
@@ -51,18 +61,18 @@ final class SteadyWriter {
     }
 
     private void onCreateResponse(Response response) {
-        if (response.err() == 0) {
-            created++;
+        if (response.err() == 0 || (stuckHasLed && response.err() == ErrorCode.QUOTA_EXCEEDED.code())) {
+            completed++;
         } else if (response.err() != ErrorCode.NODE_EXISTS.code()) { // A reconnect may have lost the delete.
             throw new Broken("Q9", "a create fails with " + response.err() + " although a quorum has disk space");
         }
     }
 
-    /** Writes for that long, and then until a further create succeeds. */
+    /** Writes for that long, and then until a further create succeeds or gets an allowed refusal. */
     void finishAfter(long ms) {
         simulation.run(ms);
-        long before = created;
-        if (!simulation.runUntil(TIMEOUT_MS, () -> created > before)) {
+        long before = completed;
+        if (!simulation.runUntil(TIMEOUT_MS, () -> completed > before)) {
             throw new Broken("Q9", "no create succeeds although a quorum has disk space");
         }
         stopped = true;

@@ -273,6 +273,11 @@ final class Witness {
         unordered.add(new RequestId(sessionId, cxid));
     }
 
+    /** An observer master refuses a late write by returning it, which works only between Paddock servers. S10 excepts the other writes. */
+    void sentPastUnfencedMaster(long sessionId, int cxid) {
+        unordered.add(new RequestId(sessionId, cxid));
+    }
+
     private boolean isJudged(TxnHeader request) {
         return request != null && !unordered.contains(new RequestId(request.sessionId(), request.cxid()));
     }
