@@ -166,7 +166,7 @@ inline check() {
 
 #define OF_PAIR(l, v) \
   STEP(mayElect(l, v), "%d leads with %d\n", l, v, lead(l, 0); follow(v, l)) \
-  STEP(mayElect(l, v), "%d leads as an older release with %d\n", l, v, lead(l, 1); follow(v, l)) \
+  STEP(mayElect(l, v), "%d leads as ZooKeeper with %d\n", l, v, lead(l, 1); follow(v, l)) \
   STEP(s[l].leads && s[v].promised <= s[l].promised, "%d connects to %d\n", v, l, follow(v, l)) \
   STEP(heard(l) && logged && has(s[l].followers & ~logged, v), "%d logs the marker of %d\n", v, l, logMarker(v)) \
   STEP(has(s[l].joined, v) && !s[l].hasInherited && !s[l].reporters, "%d reports to %d\n", v, l, \

@@ -36,8 +36,8 @@ import java.util.function.ToLongFunction;
  * with a transaction that creates an ephemeral claim znode for the item. An item without a claim is <i>free</i>. A <i>collision</i> occurs
  * if two takers try to claim the same item.
  *
- * <p>Only the claim transaction decides which taker gets an item. The rules below merely avoid collisions. A taker that ignores them, such
- * as a client of an earlier release, does no harm.
+ * <p>Only the claim transaction decides which taker gets an item. The rules below merely avoid collisions. A taker that ignores them does
+ * no harm.
  *
  * <ol>
  *   <li>If there is a free item and no other taker is waiting, the taker claims the first free item.

@@ -29,7 +29,7 @@ public record SpaceReport(List<Row> rows, String restriction) {
 
     private static final String NO_GROWTH = "Out of space: writes that grow the tree fail. Deletes still work. ";
 
-    /** Why writes fail. The tools of other releases recognize these sentences, so do not reword them. */
+    /** Why writes fail. The tools of the previous release recognize these sentences, so do not reword them. */
     public enum Shortage {
         ONLY_DELETES("Out of disk space: all writes fail, except for deletes."),
         TREE(NO_GROWTH + "The tree has reached its limit."),

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Holds the current members of the ensemble, writes them to the files that the next start reads, and reports them to operators.
  *
- * <p>A leader that runs ZooKeeper or an earlier Paddock release may distribute its own {@code server.N} line with the host 0.0.0.0.
+ * <p>A leader that runs ZooKeeper may distribute its own {@code server.N} line with the host 0.0.0.0.
  * This server then keeps the host that it knew for that member, because it needs the host to connect and to check certificates.
  *
  * <p>Changed by the replica thread.

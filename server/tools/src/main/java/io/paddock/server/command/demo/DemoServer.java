@@ -62,7 +62,7 @@ record DemoServer(int id, Path home) {
         return setting(Keys.CLIENT_PORT);
     }
 
-    /** Returns the URL, or a dash if the port is not configured. Earlier releases did not write these ports to zoo.cfg. */
+    /** Returns the URL, or a dash if the port is not configured. */
     String url(Key port, String path) {
         return setting(port).isEmpty() ? "-" : "http://127.0.0.1:" + setting(port) + path;
     }

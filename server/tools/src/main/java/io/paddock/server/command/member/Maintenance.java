@@ -49,10 +49,7 @@ enum Maintenance {
                 });
     }
 
-    /**
-     * Locates the local AdminServer from the configuration and the JVM flags. This needs no client port, and also works for earlier
-     * releases.
-     */
+    /** Locates the local AdminServer from the configuration and the JVM flags. This needs no client port. */
     static AdminClient localAdmin(LocalConfig config, ClientSettings settings, Terminal terminal)
             throws IOException, InterruptedException {
         String flags = terminal.environment().getOrDefault("PADDOCK_SERVER_FLAGS", "");
