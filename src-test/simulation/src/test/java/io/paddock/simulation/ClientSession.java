@@ -76,6 +76,7 @@ final class ClientSession implements SimSocket.Client {
     private boolean restartsXids;
     /** Whether a write may still commit after a reconnect. The checks identify such a write by its xid, so the xids no longer restart. */
     private boolean hasUnfencedWrites;
+
     private boolean authenticatesAfterWatches;
     private boolean allowsReadOnly;
     /** A read-only server has shown a state that is not committed. No history can check the rest of this session's responses. */
