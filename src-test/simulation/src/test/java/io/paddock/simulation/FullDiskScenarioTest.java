@@ -103,6 +103,23 @@ class FullDiskScenarioTest {
         writer.finishAfter(WRITING_MS);
     }
 
+    /** The leader starts the first transfer before it learns that the only Paddock follower has a full disk too. */
+    @Test
+    void aTransferThatLostItsSuccessorIsRepeatedWhenSpaceReturns() {
+        stage = Stage.of(Members.majority(3, 0), 0, Variant.USUAL, ServerOptions.SHIPPED.zab());
+        stage.peer(2).space().imitateZooKeeper();
+        clients = new ClientStage(stage);
+        stage.peer(3).space().setDisk(NO_GROWTH);
+        stage.peer(1).space().setDisk(DELETES_ONLY);
+        stage.pass(1_000);
+        assertThat(stage.peer(3).leads()).isTrue();
+
+        stage.peer(1).space().setDisk(NORMAL);
+        stage.pass(2_000);
+        assertThat(stage.peer(1).leads()).isTrue();
+        SpaceFaults.requireAgreement(stage.simulation());
+    }
+
     @Test
     void aTransferNeverChoosesTheFollowerWithAFullDisk() {
         clients = new ClientStage(stage);

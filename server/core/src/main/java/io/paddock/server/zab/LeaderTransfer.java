@@ -58,6 +58,7 @@ public final class LeaderTransfer {
 
     private long successor = ANY;
     private String failure;
+    private boolean timedOut;
 
     /** A suffix for the reason that the leader logs with its role change. */
     private String cause = "";
@@ -82,6 +83,11 @@ public final class LeaderTransfer {
 
     void markAsCausedByDisk() {
         cause = ", because the disk of server " + self.sid() + " is almost full";
+    }
+
+    /** Whether a full disk has caused this transfer, and the transfer has timed out. */
+    boolean hasTimedOutForDisk() {
+        return timedOut && !cause.isEmpty();
     }
 
     /**
@@ -125,6 +131,7 @@ public final class LeaderTransfer {
             }
         }
         if (nowMs >= deadlineMs) {
+            timedOut = true;
             failure = (requested == ANY ? "a successor" : "server " + requested)
                     + " and a quorum did not acknowledge all transactions within " + TIMEOUT_MS + " ms";
         }

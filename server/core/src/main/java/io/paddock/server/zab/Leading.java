@@ -62,8 +62,8 @@ public final class Leading implements EnsembleRole {
     private LeaderTransfer transfer;
 
     /**
-     * The earliest time at which a full disk may trigger another leadership transfer. Each attempt delays writes, so attempts are spaced
-     * out. The limit does not apply while writes are waiting for disk space anyway.
+     * The earliest time at which a full disk may trigger another leadership transfer. An attempt that times out delays writes, so such
+     * attempts are spaced out. The limit does not apply while writes are waiting for disk space anyway.
      */
     private long nextDiskTransferMs;
 
@@ -393,8 +393,6 @@ public final class Leading implements EnsembleRole {
         boolean mayTransfer = isOpen() && (capacity.isWaiting() || nowMs >= nextDiskTransferMs);
         if (mayTransfer && learners.capacity().wouldRestrictAsLeader(self.sid())) {
             transferTo(LeaderTransfer.ANY, nowMs, effects).markAsCausedByDisk();
-            nextDiskTransferMs =
-                    transfer == null ? nowMs : nowMs + self.options().initLimitMs();
         }
         learners.announceCapacity(capacity.get(), effects);
     }
@@ -437,6 +435,9 @@ public final class Leading implements EnsembleRole {
         boolean idle = !rollover.isInProgress() && broadcast.isIdle();
         Looking resigned = transfer.tryFinish(idle, broadcast.lastZxid(), nowMs, effects);
         if (transfer.failure() != null) {
+            if (transfer.hasTimedOutForDisk()) {
+                nextDiskTransferMs = nowMs + self.options().initLimitMs();
+            }
             transfer = null;
         }
         return resigned == null ? this : resigned;
