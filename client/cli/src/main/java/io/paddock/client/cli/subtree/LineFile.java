@@ -54,7 +54,7 @@ final class LineFile implements AutoCloseable {
             return new LineFile(in, TextFile.begin(in, StandardCharsets.UTF_8));
         } catch (IOException e) {
             in.close();
-            throw e;
+            throw e instanceof TextFile.MissingMark ? new IOException("line 1: " + e.getMessage(), e) : e;
         }
     }
 
