@@ -28,10 +28,16 @@ final class EnsembleRehearsal {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final long POLL_NANOS = 5_000_000;
 
-    private final List<ServerConfig> configs = new ArrayList<>();
+    private final List<ServerConfig> configs;
     private final PaddockServer[] servers = new PaddockServer[SERVERS];
 
     private EnsembleRehearsal(Path folder) throws IOException {
+        configs = configure(folder);
+    }
+
+    /** The servers must take no default port, because a real server may start or restart during the warm-up. */
+    static List<ServerConfig> configure(Path folder) throws IOException {
+        List<ServerConfig> configs = new ArrayList<>();
         String members = members();
         for (int i = 0; i < SERVERS; i++) {
             Path data = Files.createDirectories(folder.resolve("server" + (i + 1)));
@@ -40,6 +46,7 @@ final class EnsembleRehearsal {
                     dataDir=%s
                     clientPort=0
                     clientPortAddress=127.0.0.1
+                    admin.serverPort=0
                     tickTime=2000
                     initLimit=10
                     syncLimit=5
@@ -50,6 +57,7 @@ final class EnsembleRehearsal {
             }
             configs.add(accepted.config());
         }
+        return configs;
     }
 
     /** @param folder an existing directory, which the caller must delete afterwards */
