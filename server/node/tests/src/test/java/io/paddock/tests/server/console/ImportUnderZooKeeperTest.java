@@ -57,6 +57,7 @@ class ImportUnderZooKeeperTest {
                     .doesNotContain("incomplete", "can repeat");
             assertThat(browser.importFile(fileWithCounter(7_000_000), "/far"))
                     .contains("The import is incomplete", "The sequence counter stays below 7000000", notice);
+            SHARED.close();
         }
     }
 
