@@ -6,7 +6,10 @@ self=$(readlink -f "$script" 2>/dev/null) || self=$script # It may have been cal
 
 word='' previous=''
 for word in "$@"; do # Options with a value, such as --config, may come before the command.
-  [[ $word == -* || ($previous == -* && $previous != *=*) ]] || break
+  case $word in
+    -*) ;;
+    *) case $previous in -*=* | [!-]* | '') break ;; esac ;;
+  esac
   previous=$word
 done
 case $word in drain | undrain | transfer | shed) ;; *) set -- member "$@" ;; esac
