@@ -146,7 +146,10 @@ class PasswordLoginTest {
                                 section.equals("Wrong")
                                         ? "user 'bob' sent a wrong password"
                                         : "user 'carol' is not in");
-                assertThat(server.log()).doesNotContain("-secret").doesNotContain("\tat ");
+                // The passwords end with "-secret", and so does the name of a file.
+                assertThat(server.log().replace("paddock.session-secret", ""))
+                        .doesNotContain("-secret")
+                        .doesNotContain("\tat ");
             }
         }
     }

@@ -72,6 +72,10 @@ class QuarantineStatusTest extends WithOneServer {
         }
         Files.writeString(server.file(), lines, StandardOpenOption.APPEND);
         Files.writeString(server.data().resolve("myid"), "1\n");
+        // The ensemble has the writes. A server never quarantines writes that only it has acknowledged.
+        for (String file : List.of("acceptedEpoch", "currentEpoch")) {
+            Files.writeString(server.data().resolve("version-2").resolve(file), "1");
+        }
     }
 
     private Outcome zkServer(String action) throws IOException {
