@@ -7,6 +7,7 @@ import io.paddock.common.Zxid;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
+import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.wire.LearnerInfo;
 import io.paddock.server.zab.wire.PacketType;
@@ -46,6 +47,38 @@ class RecoveryIsolationScenarioTest extends RecoveryFixture {
         stage.leaderOf(1, 2);
         stage.pass(5_000);
         assertThat(disaster.isRecovered(stage.peer(3))).isFalse();
+    }
+
+    /** An old server that is a quorum alone wins every election at once. Its epochs must not climb to that of the recovery. */
+    @Test
+    void aSoleVoterThatLearnsOfARecoveryWhileItStartsLeadsNoMore() throws IOException {
+        recoverWithoutTheSoleVoter();
+        SimPeer old = stage.peer(1);
+        long epoch = old.acceptedEpochOnDisk();
+        old.boot();
+        Vote recovered = new Vote(2, stage.peer(2).durable().zxid, stage.peer(2).currentEpochOnDisk());
+        String comment =
+                "#recovered " + stage.peer(2).replica().recovery().state().recoveredEpoch() + "\n#stamp "
+                        + stage.peer(2).replica().recovery().state().id().stamp() + "\n";
+        old.hear(2, Notification.of(PeerState.LOOKING, recovered, 1, comment + EnsembleText.write(USUAL)));
+        assertThat(old.replica().recovery().isSuperseded()).isTrue();
+        stage.pass(3_000);
+        assertThat(old.acceptedEpochOnDisk()).isLessThanOrEqualTo(epoch + 1);
+        assertThat(old.serves()).isFalse();
+        assertThat(join(1, 2, true)).isTrue();
+        requireAllRecovered();
+    }
+
+    /** Server 1 is down, and is the only voter of its list. Servers 2 and 3 serve a later recovery. */
+    private void recoverWithoutTheSoleVoter() throws IOException {
+        recoverWithOneVoter();
+        stage.pass(100);
+        peers.forEach(SimPeer::crash);
+        recover(2, ALL);
+        stage.boot(2);
+        join(3, 2, false);
+        stage.boot(3);
+        disaster.requireRecovered(peers.subList(1, 3));
     }
 
     @Test

@@ -46,6 +46,7 @@ import java.util.function.LongSupplier;
 public final class DisasterRecovery implements HistoryGuard {
 
     private static final String REFUSED = "another server has served since paddock recover ran";
+    private static final String RECOVERED_WITHOUT = "the ensemble was recovered without this server";
 
     /**
      * A notification that {@link RecoveryFence} has filtered.
@@ -308,7 +309,10 @@ public final class DisasterRecovery implements HistoryGuard {
 
     @Override
     public String objectionToLeading(long nowMs) {
-        if (fence.awaitsSurvivor()) {
+        if (isSuperseded()) {
+            // A server that is a quorum alone wins its election before it has discarded its old data.
+            return RECOVERED_WITHOUT;
+        } else if (fence.awaitsSurvivor()) {
             return "the server on which paddock recover finished must lead first. Start it, or repeat the recovery";
         }
         return fence.isRefused(nowMs) ? REFUSED : null;
@@ -316,7 +320,7 @@ public final class DisasterRecovery implements HistoryGuard {
 
     @Override
     public String objectionToJoining() {
-        return isSuperseded() && !history.blank() ? "the ensemble was recovered without this server" : null;
+        return isSuperseded() && !history.blank() ? RECOVERED_WITHOUT : null;
     }
 
     /**
