@@ -154,7 +154,9 @@ final class Disaster {
             return false;
         }
         RecoveryJoin.Effect effect = join.effect(source.replica().historyReport(), source.serves());
-        if (effect == RecoveryJoin.Effect.DISCARDS_WRITES && !discard) {
+        boolean revertsVoters =
+                join.revertsVoters(source.replica().historyReport(), peer.ensemble(), source.ensemble());
+        if ((effect == RecoveryJoin.Effect.DISCARDS_WRITES || revertsVoters) && !discard) {
             return false;
         } else if (effect != RecoveryJoin.Effect.KEEPS_DATA
                 && isRecovered(peer)

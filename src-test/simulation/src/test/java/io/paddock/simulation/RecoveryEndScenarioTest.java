@@ -146,6 +146,32 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
         disaster.requireEnded(peers);
     }
 
+    /** With the survivor's list, servers 1, 4 and 5 would be one quorum, and servers 2 and 3 another. */
+    @Test
+    void aJoinTakesNoOutdatedListFromAServerThatHasMissedTheEnd() throws IOException {
+        start(3, 2, 1);
+        Ensemble usual = stage.peer(1).ensemble();
+        peers.forEach(SimPeer::crash);
+        recover(4, List.of(1L, 2L, 4L, 5L));
+        restartWith(stage.peer(4).ensemble(), 1, 2, 3, 4, 5);
+        requireAllRecovered();
+        peers.forEach(SimPeer::crash);
+        restartWith(usual, 1, 2, 3);
+        disaster.requireEnded(peers.subList(0, 3));
+        stage.boot(4);
+        stage.pass(1_000);
+        assertThat(progress(4).hasEnded()).isFalse();
+
+        assertThat(join(1, 4, false)).isFalse();
+
+        assertThat(stage.peer(1).ensemble()).isEqualTo(usual);
+        stage.boot(1);
+        assertThat(join(4, 1, false)).isTrue();
+        assertThat(join(5, 1, false)).isTrue();
+        requireAllRecovered();
+        disaster.requireEnded(peers);
+    }
+
     @Test
     void anOldServerThatRejoinsAfterTheRecoveryEndsFetchesTheRecoveredData() throws IOException {
         loseEnsemble();

@@ -9,6 +9,7 @@ import io.paddock.server.storage.markers.StandaloneFile;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.JoinedRecovery;
 import io.paddock.server.zab.history.RecoveryId;
+import io.paddock.server.zab.wire.RecordedVoters;
 import io.paddock.server.zab.wire.RecoveryCutoff;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ public final class RecoveryJoin {
     private final RecoveryId own;
     private final EpochFiles.Epochs epochs;
     private final boolean hasStandaloneWrites;
+    private final boolean hasEnded;
 
     /** Loads the data in the same way as a starting server. Pass a disk that discards changes. */
     public RecoveryJoin(Disk disk, DataDirs directories, RecoveryOptions options) throws IOException {
@@ -57,6 +59,8 @@ public final class RecoveryJoin {
         this.state = quarantined == null ? tryLoad(disk, directories, options) : null;
         this.own = state == null ? RecoveryId.NONE : RecoveryMark.recovery(state.tree());
         this.hasStandaloneWrites = state != null && hasStandaloneWrites(disk, directories, state);
+        RecordedVoters recorded = new VotersFile(disk, directories.snapshots(), own.fingerprint()).tryRead();
+        this.hasEnded = recorded != null && recorded.hasEnded();
         this.epochs = state == null
                 ? null
                 : new EpochFiles(disk, directories.snapshots()).load(state.lastZxid(), own.epoch());
@@ -98,6 +102,18 @@ public final class RecoveryJoin {
      */
     public boolean mayJoin(HistoryReport source, boolean hasLeader) {
         return source.recovery().exists() || (hasLeader && (own.exists() || isRepeated || isWaiting));
+    }
+
+    /**
+     * True if the source has missed the end of this server's recovery, and has other voters. Nothing guards this server's voters after the
+     * end, so it could form a second quorum with the source's list (hazard H54). The operator must confirm such a join.
+     *
+     * @param configured this server's member list
+     * @param members the source's member list
+     */
+    public boolean revertsVoters(HistoryReport source, Ensemble configured, Ensemble members) {
+        boolean sourceHasEnded = source.progress() != null && source.progress().hasEnded();
+        return hasEnded && own.isSame(source.recovery()) && !sourceHasEnded && !members.sameVoters(configured);
     }
 
     public Effect effect(HistoryReport source, boolean hasLeader) {

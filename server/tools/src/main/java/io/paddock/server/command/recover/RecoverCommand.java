@@ -90,7 +90,7 @@ public final class RecoverCommand implements Subcommand {
     @Option(names = "--end", description = "End the recovery with the current voters.")
     boolean end;
 
-    @Option(names = "--discard", description = "With --join or --end: give up writes.")
+    @Option(names = "--discard", description = "With --join or --end: give up writes, or accept other voters.")
     boolean discard;
 
     @Option(names = "--apply", description = "Make the changes.")
@@ -324,6 +324,13 @@ public final class RecoverCommand implements Subcommand {
         if (next.peer(local.id()) == null) {
             throw new IOException("The list of " + serverToJoin.name() + " has no server " + local.id()
                     + ". Add this server with paddock member join.");
+        }
+        if (!discard && data.revertsVoters(serverToJoin.peer().history(), local.members(), next)) {
+            throw new IOException("The recovery has ended here, and this server has the voters "
+                    + local.members().voters() + ", but "
+                    + serverToJoin.name() + " has missed the end and has the voters " + next.voters()
+                    + ". Its list could elect a second leader. Start this server, and run paddock recover --join on that one."
+                    + " To take its list anyway, add --discard.");
         }
         local.requireWritable(next);
         long epoch = serverToJoin.peer().recoveredEpoch();

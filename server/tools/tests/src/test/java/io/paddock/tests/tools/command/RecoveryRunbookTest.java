@@ -154,6 +154,26 @@ class RecoveryRunbookTest {
         requireWritesOn(1);
     }
 
+    @Test
+    void aJoinAfterTheEndTakesOutdatedVotersOnlyWithDiscard() throws Exception {
+        ensemble.kill(ensemble.sids());
+        run(1, 0, "recover --voters 1 --apply");
+        ensemble.server(1).begin();
+        awaitWrites();
+        join(2, 1, 0, "");
+        ensemble.server(2).begin();
+        requireWritesOn(2);
+        ensemble.server(2).stop();
+        run(2, 0, "recover --end --apply");
+        Files.writeString(config(2), usualFiles.get(2L));
+
+        assertThat(join(2, 1, 1, "")).contains("has missed the end and has the voters [1]");
+        assertThat(config(2)).hasContent(usualFiles.get(2L));
+
+        join(2, 1, 0, " --discard");
+        assertThat(Files.readString(config(2))).contains("observer");
+    }
+
     /** A write uses the session of its lock, so the tokens must rise with the sequence numbers. */
     private void competeForLock(String servers) {
         while (!clients.isShutdown()) {
