@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.replica.recovery.OtherHistories;
 import io.paddock.server.storage.recovery.QuorumRecovery;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -65,6 +64,12 @@ class RecoverySeedsTest {
     @Test
     void theEndOfARecoveryWaitsForATruncation() throws IOException {
         run(9_300_368, true);
+    }
+
+    /** An old server that is a quorum alone leads before it hears of the recovery. */
+    @Test
+    void aSecondEnsembleIsReportedAndJoins() throws IOException {
+        run(14_631_987, false);
     }
 
     private interface Run {
@@ -363,11 +368,12 @@ class RecoverySeedsTest {
     private void join(SimPeer peer, SimPeer survivor) throws IOException {
         Ensemble list = survivor.ensemble();
         boolean needsList = !peer.ensemble().equals(list) && (list.version() == 0 || !list.isVoter(peer.sid()));
-        boolean refuses = peer.isUp()
+        // An old server refuses the recovery, or reports that it serves in a second ensemble.
+        boolean reportsConflict = peer.isUp()
                 && !disaster.isRecovered(peer)
                 && peer.replica().participation().otherHistories().stream()
-                        .anyMatch(OtherHistories.Server::hasLaterWrites);
-        if (needsList || refuses) {
+                        .anyMatch(other -> other.hasLaterWrites() || (other.serves() && peer.serves()));
+        if (needsList || reportsConflict) {
             disaster.join(peer, survivor, true, Disaster.NO_CRASH);
         }
     }
