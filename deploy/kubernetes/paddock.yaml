@@ -12,13 +12,13 @@ spec:
     matchLabels: {app: "paddock"}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: 2888}, {port: 3888}, {port: 8080}]
+    - ports: [{port: 2888, protocol: TCP}, {port: 3888, protocol: TCP}, {port: 8080, protocol: TCP}]
       from:
         - podSelector:
             matchLabels: {app: "paddock"}
     - ports:
-        - port: 2181
-    - ports: [{port: 7000}]
+        - {port: 2181, protocol: TCP}
+    - ports: [{port: 7000, protocol: TCP}]
 
 ---
 # Source: paddock/templates/poddisruptionbudget.yaml

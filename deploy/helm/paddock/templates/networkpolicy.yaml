@@ -12,14 +12,15 @@ spec:
     matchLabels: {app: {{ quote $name }}}
   policyTypes: [Ingress]
   ingress:
+    {{- /* The API server adds a missing protocol. Helm could then not take over this list from kubectl without a conflict. */}}
     {{- /* Commands in a server's pod, such as "paddock sessions", ask the AdminServers of the other servers. */}}
-    - ports: [{port: 2888}, {port: 3888}, {port: 8080}]
+    - ports: [{port: 2888, protocol: TCP}, {port: 3888, protocol: TCP}, {port: 8080, protocol: TCP}]
       from:
         - podSelector:
             matchLabels: {app: {{ quote $name }}}
     - ports:
         {{- range include "paddock.clientPorts" . | fromYaml }}
-        - port: {{ . }}
+        - {port: {{ . }}, protocol: TCP}
         {{- end }}
       {{- with .Values.networkPolicy.clientsFrom }}
       from:
@@ -28,7 +29,7 @@ spec:
             matchExpressions: [{key: app, operator: In, values: [{{ quote $name }}, {{ $name }}-backup]}]
         {{- toYaml . | nindent 8 }}
       {{- end }}
-    - ports: [{port: 7000}]
+    - ports: [{port: 7000, protocol: TCP}]
       {{- with .Values.networkPolicy.metricsFrom }}
       from: {{- toYaml . | nindent 8 }}
       {{- end }}
