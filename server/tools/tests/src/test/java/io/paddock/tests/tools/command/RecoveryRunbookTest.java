@@ -156,7 +156,10 @@ class RecoveryRunbookTest {
 
     @Test
     void aJoinAfterTheEndTakesOutdatedVotersOnlyWithDiscard() throws Exception {
-        ensemble.kill(ensemble.sids());
+        ensemble.server(3).kill();
+        requireWritesOn(1); // From here on, every write needs server 1.
+        ensemble.server(2).kill();
+        ensemble.server(1).stop();
         run(1, 0, "recover --voters 1 --apply");
         ensemble.server(1).begin();
         awaitWrites();
