@@ -74,6 +74,46 @@ class LocalSessionScenarioTest {
         clients.finish(RarePath.LOCAL_SESSION_RESUMED);
     }
 
+    /** Both stalls outlast the deadlines of a global session. At any other server, the client would lose its session. */
+    @Test
+    void aLocalSessionIsServedWhileItsServerIsCutOffOrHolds() {
+        start(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+        ClientSession atFollower = clients.pinging(clients.connect(1, SHORT_TIMEOUT_MS));
+        ClientSession atLeader = clients.pinging(clients.connect(3, SHORT_TIMEOUT_MS));
+        stage.isolate(1);
+        stage.isolate(3);
+        stage.pass(3 * SHORT_TIMEOUT_MS);
+        clients.requireConnected(atFollower, atLeader);
+        stage.mend();
+        clients.awaitAllServing();
+        clients.move(atFollower, 1);
+        clients.pinging(atFollower);
+        clients.cutOff(1);
+        stage.pass(2 * SHORT_TIMEOUT_MS);
+        clients.requireKept(atFollower, atLeader);
+        assertThat(clients.world().workload().reached()).doesNotContain(RarePath.CONNECTION_MUTED);
+        stage.mend();
+        clients.awaitAllServing();
+        clients.finish();
+    }
+
+    /** The leader gets the upgrade and nothing after it, and expires the session. */
+    @Test
+    void theDeadlineOfALocalSessionBeginsWithItsUpgrade() {
+        start(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+        ClientSession client = clients.pinging(clients.connect(1, 4 * SHORT_TIMEOUT_MS));
+        stage.pass(4 * SHORT_TIMEOUT_MS);
+        client.send(LOCK);
+        stage.await("the lock is taken", () -> stage.has(stage.peer(1), "/a/lock"));
+        clients.cutOff(1);
+        stage.pass(2 * SHORT_TIMEOUT_MS);
+        clients.requireConnected(client);
+        stage.await("the lock is free", () -> !stage.has(stage.peer(3), "/a/lock"));
+        stage.mend();
+        clients.awaitAllServing();
+        clients.finish(RarePath.SESSION_UPGRADED, RarePath.HOLD_DEADLINE);
+    }
+
     /** The close has no transaction, so nothing else keeps its response after that of the write. */
     @Test
     void aLocalSessionClosesAfterItsWrites() {

@@ -6,6 +6,7 @@ package io.paddock.server.replica.connection;
  * <p>When a client reconnects, a leader that writes markers commits a {@link SessionMarker}. A ZooKeeper leader writes none. The marker's
  * zxid is the fencing token of the new connection, and the session's older connections can no longer write. An attachment stores this
  * token. It also stores the last client activity that the leader has confirmed, which determines how long the session is safe from expiry.
+ * A local session has no deadlines: it holds no lock, and no other server can expire it.
  *
  * <p>Owned by the replica thread.
  */
@@ -18,19 +19,30 @@ public final class Attachment {
 
     private long token = SessionMarker.NO_TOKEN;
     private long lastMarker;
+    private boolean global;
     private long confirmedMs;
     private boolean revoked;
     private boolean expiring;
 
-    /** @param nowMs when the client requested the session; if the request succeeds, the session lasts at least one timeout from that time */
-    public Attachment(
-            long sessionId, ClientConnection connection, int timeoutMs, long nowMs, ResponseLease.OfServer server) {
+    public Attachment(long sessionId, ClientConnection connection, int timeoutMs) {
         this.sessionId = sessionId;
         this.connection = connection;
         this.timeoutMs = timeoutMs;
-        this.confirmedMs = nowMs;
         this.lease = connection instanceof ResponseLease own ? own : new ResponseLease();
+    }
+
+    /**
+     * Starts the deadlines. Call before asking a leader to create or resume the session. If that request succeeds, the session lasts at least
+     * one timeout from {@code nowMs}.
+     */
+    public void becomeGlobal(long nowMs, ResponseLease.OfServer server) {
+        global = true;
+        confirmedMs = nowMs;
         lease.begin(server, responseDeadlineMs());
+    }
+
+    public boolean isGlobal() {
+        return global;
     }
 
     public long sessionId() {
@@ -95,6 +107,9 @@ public final class Attachment {
      * timeout to reach another server.
      */
     public long holdDeadlineMs() {
+        if (!global) {
+            return Long.MAX_VALUE;
+        }
         return expiring ? Long.MIN_VALUE : confirmedMs + 2L * timeoutMs / 3;
     }
 

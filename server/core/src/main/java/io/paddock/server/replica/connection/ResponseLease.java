@@ -25,7 +25,7 @@ public final class ResponseLease implements ClientConnection {
     }
 
     private volatile long untilMs = Long.MAX_VALUE;
-    /** Null until the replica has registered the connection, and after {@link #freeze}. */
+    /** Null until the connection has a global session, and after {@link #freeze}. */
     private volatile OfServer server;
 
     public boolean allowsOutput(long nowMs) {

@@ -66,8 +66,13 @@ public final class Attachments {
         return attachment;
     }
 
+    /** See {@link Attachment#becomeGlobal}. */
+    void makeGlobal(Attachment attachment) {
+        attachment.becomeGlobal(time.nowMs(), leases);
+    }
+
     private Attachment replace(long sessionId, ClientConnection connection, int timeoutMs) {
-        Attachment attachment = new Attachment(sessionId, connection, timeoutMs, time.nowMs(), leases);
+        Attachment attachment = new Attachment(sessionId, connection, timeoutMs);
         Attachment former = bySession.put(sessionId, attachment);
         if (former != null) {
             former.revoke(); // The old connection's event loop closes it when the new connection opens.
@@ -81,6 +86,7 @@ public final class Attachments {
     /** Called when a client asks to resume its session. The role then calls {@link #grant} or {@link #refuse}. */
     public Resumption beginResumption(long sessionId, ClientConnection connection, int timeoutMs) {
         Attachment attachment = replace(sessionId, connection, timeoutMs);
+        makeGlobal(attachment);
         resuming.add(attachment);
         return new Resumption(attachment);
     }
@@ -193,7 +199,7 @@ public final class Attachments {
 
     public void onActive(long sessionId, long activeMs) {
         Attachment attachment = of(sessionId);
-        if (attachment != null && !attachment.isRevoked()) {
+        if (attachment != null && attachment.isGlobal() && !attachment.isRevoked()) {
             unconfirmed.add(new Activity(attachment, activeMs, time.memberMs()));
         }
     }

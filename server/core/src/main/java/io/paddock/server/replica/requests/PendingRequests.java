@@ -64,7 +64,12 @@ public final class PendingRequests {
     // From clients.
 
     public void createSession(Attachment attachment) {
-        submit(PendingRequest.creation(submitted++, attachment));
+        createSession(submitted++, attachment);
+    }
+
+    private void createSession(long number, Attachment attachment) {
+        attachments.makeGlobal(attachment);
+        submit(PendingRequest.creation(number, attachment));
     }
 
     public void write(WriteRequest request, ClientConnection connection) {
@@ -91,7 +96,7 @@ public final class PendingRequests {
             // the session must still be local.
             if (request.isAttached() && locals.mustBecomeGlobal(request.request())) {
                 locals.handOver(request.request().sessionId());
-                submit(PendingRequest.creation(request.number(), request.attachment()));
+                createSession(request.number(), request.attachment());
             }
             (request.isSync() ? syncs : writes).add(request);
             request.sendTo(serving);
