@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.IntConsumer;
 
 /**
  * Deletes a subtree with one request if the server supports that. Otherwise it deletes the znodes while listing them, children first, with
@@ -54,6 +55,7 @@ public final class SubtreeDelete {
     private final int batchSize;
     private final int batchBytes;
     private final Steps<Void> result;
+    private final IntConsumer onDeleted;
 
     /** The znodes that are ready to be deleted. Their children are already deleted or come earlier in this queue. */
     private final Deque<SubtreeWalk.Node> listed = new ArrayDeque<>();
@@ -72,8 +74,10 @@ public final class SubtreeDelete {
 
     private boolean passEnded;
 
-    private SubtreeDelete(Requests client, Extensions extensions, String root, int batchSize, int batchBytes) {
+    private SubtreeDelete(
+            Requests client, Extensions extensions, String root, int batchSize, int batchBytes, IntConsumer onDeleted) {
         this.client = client;
+        this.onDeleted = onDeleted;
         this.extensions = extensions;
         this.root = root;
         this.batchSize = Math.max(1, batchSize);
@@ -88,12 +92,18 @@ public final class SubtreeDelete {
 
     /** Implements {@code Client.deleteRecursive}. */
     public static CompletableFuture<Void> start(Requests client, String root) {
-        return new SubtreeDelete(client, Extensions.of(client), root, BATCH_SIZE, BATCH_BYTES).run();
+        return start(client, root, count -> {});
+    }
+
+    /** Also passes the number of znodes in each successful transaction to {@code onDeleted}, which must not block. */
+    public static CompletableFuture<Void> start(Requests client, String root, IntConsumer onDeleted) {
+        return new SubtreeDelete(client, Extensions.of(client), root, BATCH_SIZE, BATCH_BYTES, onDeleted).run();
     }
 
     /** Like {@link #start}, but always deletes in transactions of at most the given count and size. */
-    public static CompletableFuture<Void> inBatches(Requests client, String root, int batchSize, int batchBytes) {
-        return new SubtreeDelete(client, Extensions.NONE, root, batchSize, batchBytes).run();
+    public static CompletableFuture<Void> inBatches(
+            Requests client, String root, int batchSize, int batchBytes, IntConsumer onDeleted) {
+        return new SubtreeDelete(client, Extensions.NONE, root, batchSize, batchBytes, onDeleted).run();
     }
 
     private CompletableFuture<Void> run() {
@@ -203,6 +213,7 @@ public final class SubtreeDelete {
         ClientException e = failureOf(batch.result);
         if (e == null) {
             deletedInPass += batch.paths.size();
+            onDeleted.accept(batch.paths.size());
             mayHaveDeleted = true;
             return;
         }

@@ -1,5 +1,6 @@
 package io.paddock.server.toolkit;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.server.storage.files.ChangeFailure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +31,7 @@ record Console(InputStream in, TextOutput out, PrintStream err, Progress progres
                 System.in,
                 new TextOutput(System.out, charset()),
                 System.err,
-                new Progress(terminals.contains("2") ? System.err : null),
+                new Progress(terminals.contains("2") ? System.err::print : null),
                 terminals.contains("1"));
         int code = console.run(program, args);
         if (code != 0) {

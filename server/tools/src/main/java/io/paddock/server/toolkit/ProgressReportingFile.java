@@ -1,5 +1,6 @@
 package io.paddock.server.toolkit;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.server.storage.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

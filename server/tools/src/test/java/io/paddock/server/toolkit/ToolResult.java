@@ -1,5 +1,6 @@
 package io.paddock.server.toolkit;
 
+import io.paddock.client.cli.output.Progress;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -53,20 +53,23 @@ public final class SetAclCommand implements Command {
     private static void setAll(Invocation in, String path, List<Acl> acl, int version)
             throws CommandFailure, InterruptedException {
         AtomicBoolean failed = new AtomicBoolean();
-        Walk.ofChildren(in.client()).run(path, (Step step, io.paddock.client.Children children) -> {
-            try {
-                in.blocking().setAcl(step.path(), acl, version);
-            } catch (ClientException e) {
-                failed.set(true);
-                in.output()
-                        .show(new Message(
-                                "KeeperErrorCode = " + ErrorTexts.name(e) + " for " + step.path() + separator(in),
-                                Fields.of("path", step.path())
-                                        .and("error", ErrorTexts.name(e))
-                                        .and("code", e.code())));
-            }
-            return true;
-        });
+        Walk.ofChildren(in.client())
+                .showing(in.progress(path))
+                .run(path, (Step step, io.paddock.client.Children children) -> {
+                    try {
+                        in.blocking().setAcl(step.path(), acl, version);
+                    } catch (ClientException e) {
+                        failed.set(true);
+                        in.output()
+                                .show(new Message(
+                                        "KeeperErrorCode = " + ErrorTexts.name(e) + " for " + step.path()
+                                                + separator(in),
+                                        Fields.of("path", step.path())
+                                                .and("error", ErrorTexts.name(e))
+                                                .and("code", e.code())));
+                    }
+                    return true;
+                });
         if (failed.get()) {
             throw CommandFailure.alreadyReported();
         }

@@ -4,7 +4,11 @@ import io.paddock.client.BlockingClient;
 import io.paddock.client.Client;
 import io.paddock.client.cli.connection.Connection;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.OutputTarget;
+import io.paddock.client.cli.output.Progress;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.commons.cli.CommandLine;
 
 /**
@@ -114,6 +118,28 @@ public final class Invocation {
 
     public Output output() {
         return output;
+    }
+
+    /** Begins the progress line for a command that visits each znode of a subtree. The line ends with the command. */
+    public Progress progress(String root) {
+        return progress(() -> client().getAllChildrenNumber(root).thenApply(descendants -> descendants + 1L));
+    }
+
+    /** Like {@link #progress(String)}, with another way to {@linkplain Progress#beginZnodes count the znodes}. */
+    public Progress progress(Supplier<CompletableFuture<Long>> counter) {
+        output.progress().beginZnodes(spec.name(), counter);
+        return output.progress();
+    }
+
+    /**
+     * For a command that prints results while it runs. Returns a line that is never shown if the results go to a pipe, because the
+     * reader, such as {@code grep} or {@code less}, may print to the same terminal.
+     */
+    public Progress unlessPiped(Progress progress) {
+        if (output.sink().isErrorTerminal() && !output.isTerminal() && !OutputTarget.standardOutputIsStored()) {
+            progress.end();
+        }
+        return progress;
     }
 
     /** Returns an output that pages text at the interactive prompt. A script may have a terminal too, but nobody presses a key there. */

@@ -88,6 +88,7 @@ public final class Invoker {
                     chosen, "Interrupted", "Interrupted; requests that were already sent may have been applied.", null);
             return CANCELLED;
         } finally {
+            output.progress().end();
             screen.releaseKeys();
         }
         return FAILURE;

@@ -6,6 +6,7 @@ import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.client.cli.subtree.ChildStats;
@@ -67,7 +68,10 @@ final class ChildTable {
             NodeData node = known.get(child.substring(child.lastIndexOf('/') + 1));
             return node == null ? window.stat(child) : CompletableFuture.completedFuture(Optional.of(node.stat()));
         });
+        Progress progress = in.unlessPiped(in.progress(
+                () -> CompletableFuture.completedFuture((long) children.names().size())));
         while (rows.hasNext() && !output.isBroken()) {
+            progress.advance(1);
             rows.readAhead(AHEAD);
             String name = rows.peek().name();
             Optional<Stat> stat = in.blocking().await(rows.take());

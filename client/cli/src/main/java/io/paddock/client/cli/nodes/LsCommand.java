@@ -81,7 +81,7 @@ public final class LsCommand implements Command {
         }
         Watcher watcher = in.connection().watches().watcher(WatchKind.CHILD);
         Walk<Children> walk = watched ? Walk.watching(in.client(), watcher) : Walk.ofChildren(in.client());
-        walk.run(path, new Walk.Visitor<Children>() {
+        walk.showing(in.unlessPiped(in.progress(path))).run(path, new Walk.Visitor<Children>() {
             @Override
             public boolean visit(Step step, Children children) {
                 if (step.parent() == null) {

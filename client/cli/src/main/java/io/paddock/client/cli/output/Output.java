@@ -12,12 +12,19 @@ public final class Output {
     private final Format format;
     private final Style style;
     private final boolean quiet;
+    private final Progress progress;
 
     /**
      * @param style for results; what standard error shows has none unless results have one too
      * @param quiet true if results only are wanted: no banner, no events
      */
     public Output(Sink sink, Format format, Style style, boolean quiet) {
+        this(sink, format, style, quiet, new Progress(sink.isErrorTerminal() && !Style.isDumb() ? sink::err : null));
+    }
+
+    /** Creates an output that shares the progress line of a tool. */
+    public Output(Sink sink, Format format, Style style, boolean quiet, Progress progress) {
+        this.progress = progress;
         this.sink = sink;
         this.format = format;
         this.style = style;
@@ -26,12 +33,12 @@ public final class Output {
 
     /** The same place in another format. */
     public Output as(Format other) {
-        return other == format ? this : new Output(sink, other, style, quiet);
+        return other == format ? this : new Output(sink, other, style, quiet, progress);
     }
 
     /** The same in another place. */
     public Output to(Sink other) {
-        return new Output(other, format, style, quiet);
+        return new Output(other, format, style, quiet, progress);
     }
 
     public Sink sink() {
@@ -62,7 +69,7 @@ public final class Output {
 
     /** A result that came by itself: it is shown at once, and does not disturb a line that is being typed. */
     public void showNow(View view) {
-        sink.event(harmless(formed(view)));
+        sink.event(prepare(formed(view)));
     }
 
     private String formed(View view) {
@@ -76,7 +83,7 @@ public final class Output {
 
     /** Text that has no other form. */
     public void text(String text) {
-        sink.out(harmless(text));
+        sink.out(prepare(text));
     }
 
     /** A line for standard error. As JSON it is a warning: what ends a command has a form of its own. */
@@ -103,23 +110,27 @@ public final class Output {
     /** Something of the surroundings, such as an event of a watch; {@code quiet} drops it. */
     public void event(String text) {
         if (!quiet) {
-            sink.event(harmless(text));
+            sink.event(prepare(text));
         }
     }
 
-    /** Replaces the line that a person sees; nothing for anybody else. Empty takes it away. */
-    public void redraw(String line) {
-        if (sink.isErrorTerminal() && !Style.isDumb()) {
-            sink.err("\r" + Printable.of(line) + "\u001b[K");
-        }
+    /** Returns the progress line. This output erases the line before it prints to the terminal. */
+    public Progress progress() {
+        return progress;
     }
 
     private void err(String text) {
+        progress.hide();
         sink.err(sink.isErrorTerminal() ? Printable.of(text) : text);
     }
 
-    private String harmless(String text) {
-        return sink.isTerminal() ? Printable.of(text) : text;
+    /** Returns the text to print as a result. On a terminal, it also erases the progress line. */
+    private String prepare(String text) {
+        if (!sink.isTerminal()) {
+            return text;
+        }
+        progress.hide();
+        return Printable.of(text);
     }
 
     public void flush() {

@@ -8,10 +8,12 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.client.compound.SubtreeDelete;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * {@code deleteall}: deletes a subtree while listing it, children first, with many deletions per transaction. If a transaction fails, the
@@ -50,10 +52,14 @@ public final class DeleteAllCommand implements Command {
         if (in.blocking().exists(path).isEmpty()) {
             throw RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.GET_CHILDREN2, path);
         }
+        AtomicLong deleted = new AtomicLong();
         CompletableFuture<Void> deletion = in.value("b") == null
-                ? SubtreeDelete.start(in.client(), path)
-                : SubtreeDelete.inBatches(in.client(), path, batch, EXPLICIT_BATCH_BYTES);
+                ? SubtreeDelete.start(in.client(), path, deleted::addAndGet)
+                : SubtreeDelete.inBatches(in.client(), path, batch, EXPLICIT_BATCH_BYTES, deleted::addAndGet);
         try {
+            Progress progress = in.progress(
+                    () -> in.client().getAllChildrenNumber(path).thenApply(left -> deleted.get() + left + 1));
+            progress.until(deletion, deleted::get);
             in.blocking().await(deletion);
         } catch (ClientException e) {
             ClientException first = e.getCause() instanceof ClientException cause ? cause : e;

@@ -7,6 +7,7 @@ import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.UnreadableZnodes;
 import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.client.compound.SubtreeWalk;
@@ -69,8 +70,10 @@ public final class DuCommand implements Command {
         PriorityQueue<Total> lastFirst = new PriorityQueue<>(order.reversed());
         long bytesLeft = Runtime.getRuntime().maxMemory() / 4 * 3;
         SubtreeWalk walk = new SubtreeWalk(in.client(), in.path(), true);
+        Progress progress = in.progress(in.path());
         while (walk.hasNext() && !output.isBroken()) {
             for (SubtreeWalk.Node node : in.blocking().await(walk.next())) {
+                progress.advance(1);
                 if (node.refusal() != null) {
                     unreadable.report(node.path());
                 } else if (node.depth() <= depthMax) {

@@ -50,7 +50,7 @@ public final class ExportCommand implements Command {
         }
         ExportRun run;
         if (in.has("dry-run")) {
-            run = new ExportRun(in.client(), in.output(), root, null, expected(in, root));
+            run = new ExportRun(in.client(), in.output(), root, null, in.progress(root));
             run.walk(node -> {});
         } else {
             run = export(in, root);
@@ -101,7 +101,7 @@ public final class ExportCommand implements Command {
     private static ExportRun toFile(Invocation in, String root, Path path)
             throws IOException, CommandFailure, InterruptedException {
         try (ExportFile file = ExportFile.open(path, new ExportHeader(root), in.has("resume"), in.has("overwrite"))) {
-            ExportRun run = new ExportRun(in.client(), in.output(), root, file.earlier(), expected(in, root));
+            ExportRun run = new ExportRun(in.client(), in.output(), root, file.earlier(), in.progress(root));
             run.walk(file::write);
             file.complete();
             return run;
@@ -115,7 +115,7 @@ public final class ExportCommand implements Command {
             throws IOException, CommandFailure, InterruptedException {
         try (Writer out = Files.newBufferedWriter(path, StandardOpenOption.WRITE)) {
             out.write(new ExportHeader(root).line());
-            ExportRun run = new ExportRun(in.client(), in.output(), root, null, expected(in, root));
+            ExportRun run = new ExportRun(in.client(), in.output(), root, null, in.progress(root));
             run.walk(node -> out.write(node.line()));
             return run;
         }
@@ -128,9 +128,7 @@ public final class ExportCommand implements Command {
                     + " export. Start the shell with -q, or name a file.");
         }
         output.text(new ExportHeader(root).line());
-        // On a terminal, a progress bar would end up among the lines.
-        long expected = output.isTerminal() ? ExportRun.NO_PROGRESS : expected(in, root);
-        ExportRun run = new ExportRun(in.client(), output, root, null, expected);
+        ExportRun run = new ExportRun(in.client(), output, root, null, in.progress(root));
         run.walk(node -> {
             output.text(node.line());
             if (output.isBroken()) {
@@ -138,15 +136,6 @@ public final class ExportCommand implements Command {
             }
         });
         return run;
-    }
-
-    /** For who watches; old servers cannot count. */
-    private static long expected(Invocation in, String root) throws InterruptedException {
-        try {
-            return in.output().sink().isErrorTerminal() ? in.blocking().getAllChildrenNumber(root) + 1L : 0;
-        } catch (RefusedException e) {
-            return 0;
-        }
     }
 
     private static Message summary(Invocation in, String root, ExportRun run) {

@@ -8,6 +8,7 @@ import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.client.cli.subtree.ExportedNode.Edition;
 import io.paddock.client.compound.RequestWindow;
 import java.io.IOException;
@@ -21,48 +22,38 @@ import java.util.concurrent.CompletableFuture;
  */
 final class ExportRun {
 
-    /** As the expected number of znodes: shows no progress bar. */
-    static final long NO_PROGRESS = -1;
-
     private static final int SHOWN_MAX = 20;
 
     private final Client client;
     private final Output output;
     private final String root;
     private final EarlierExport earlier;
-    private final long expected;
+    private final Progress progress;
     private long nodes;
     private long bytes;
     private long reused;
     private long masked;
     private long refused;
 
-    /**
-     * @param earlier null for none
-     * @param expected about so many znodes, for who watches
-     */
-    ExportRun(Client client, Output output, String root, EarlierExport earlier, long expected) {
+    /** @param earlier null for none */
+    ExportRun(Client client, Output output, String root, EarlierExport earlier, Progress progress) {
         this.client = client;
         this.output = output;
         this.root = root;
         this.earlier = earlier;
-        this.expected = expected;
+        this.progress = progress;
     }
 
     void walk(Receiver receiver) throws CommandFailure, InterruptedException {
-        Progress progress = new Progress(output, "export");
         Walk<Content> walk = Walk.of(client, this::read, earlier == null ? Walk.DataUse.ALL : Walk.DataUse.SOME);
         try {
-            walk.run(root, new Walk.Visitor<>() {
+            walk.showing(progress).run(root, new Walk.Visitor<>() {
                 @Override
                 public boolean visit(Step step, Content content) throws InterruptedException {
                     if (step.path().equals("/zookeeper") && step.parent() != null) {
                         return false; // The server's own.
                     }
                     take(walk.window(), step.path(), content, receiver);
-                    if (expected != NO_PROGRESS) {
-                        progress.show(nodes, expected, nodes);
-                    }
                     return true;
                 }
 

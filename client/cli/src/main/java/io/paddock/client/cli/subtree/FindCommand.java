@@ -8,6 +8,7 @@ import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.UnreadableZnodes;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
@@ -52,7 +53,8 @@ public final class FindCommand implements Command {
         Filter filter = Filter.of(in, System.currentTimeMillis());
         Output output = in.pagedOutput();
         UnreadableZnodes unreadable = new UnreadableZnodes(output);
-        Walk.ofChildren(in.client()).run(in.path(), new Walk.Visitor<>() {
+        Progress progress = in.unlessPiped(in.progress(in.path()));
+        Walk.ofChildren(in.client()).showing(progress).run(in.path(), new Walk.Visitor<>() {
             @Override
             public boolean visit(Step step, Children children) {
                 if (filter.matches(step.path(), children.stat())) {

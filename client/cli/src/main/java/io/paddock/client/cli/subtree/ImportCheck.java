@@ -1,6 +1,7 @@
 package io.paddock.client.cli.subtree;
 
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.Progress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ final class ImportCheck {
 
     static void run(ImportFile file, Destination destination, Output output, long slotsMax)
             throws IOException, InterruptedException {
-        Progress progress = new Progress(output, "check");
+        Progress progress = output.progress();
         try {
             int partitions = 1;
             int partition = 0;
@@ -76,15 +77,14 @@ final class ImportCheck {
 
     /** Reads the file once and checks one partition. Returns false if the partition does not fit into the hash table. */
     private boolean pass(ImportFile file, Progress progress) throws IOException, InterruptedException {
-        long fileBytes = file.size();
-        long znodes = 0;
+        progress.begin("Checking the export", file.size());
         try (ExportReader export = file.read()) {
             for (ExportedNode node = export.next(); node != null; node = export.next()) {
                 if (!ensureCapacity()) {
                     return false;
                 }
                 check(node.path(), export);
-                progress.show(export.position(), fileBytes, ++znodes);
+                progress.at(export.position());
             }
         }
         return true;

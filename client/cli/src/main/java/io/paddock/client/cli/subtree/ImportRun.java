@@ -5,6 +5,7 @@ import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.client.cli.subtree.ExportedNode.Numbers;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;
@@ -91,8 +92,8 @@ final class ImportRun {
 
     /** All lines behind the header; the file has so many bytes. */
     void take(ExportReader file, long fileBytes) throws IOException, InterruptedException {
-        Progress progress = new Progress(output, "import");
-        long znodes = 0;
+        Progress progress = output.progress();
+        progress.begin("import", fileBytes);
         try (window) {
             takeHeader(file.header());
             for (ExportedNode node = file.next(); node != null; node = file.next()) {
@@ -102,7 +103,7 @@ final class ImportRun {
                 } else if (lines.size() >= BATCH || batchBytes >= BATCH_BYTES) {
                     decide();
                 }
-                progress.show(file.position(), fileBytes, ++znodes);
+                progress.at(file.position());
             }
             finish(null);
             if (!dry && counts.numberWarnings > ImportCounts.TOLD_MAX) {

@@ -6,11 +6,17 @@ public final class Step {
     private final Step parent;
     private final String name;
     private final boolean last;
+    private final int depth;
+
+    /** A step stores only the length of its path, because the paths of a deep tree would need quadratic memory. */
+    private final int pathChars;
 
     private Step(Step parent, String name, boolean last) {
         this.parent = parent;
         this.name = name;
         this.last = last;
+        this.depth = parent == null ? 0 : parent.depth + 1;
+        this.pathChars = name.length() + (parent == null ? 0 : parent.name.equals("/") ? 1 : parent.pathChars + 1);
     }
 
     static Step root(String path) {
@@ -23,7 +29,15 @@ public final class Step {
 
     /** The whole path. */
     public String path() {
-        return parent == null ? name : join(parent.path(), name);
+        char[] path = new char[pathChars];
+        for (Step at = this; at != null; at = at.parent) {
+            int start = at.pathChars - at.name.length();
+            at.name.getChars(0, at.name.length(), path, start);
+            if (start > 0) {
+                path[start - 1] = '/';
+            }
+        }
+        return new String(path);
     }
 
     /** The path of a child by its name. */
@@ -48,10 +62,6 @@ public final class Step {
 
     /** 0 for the root of the walk. */
     public int depth() {
-        int depth = 0;
-        for (Step at = parent; at != null; at = at.parent) {
-            depth++;
-        }
         return depth;
     }
 

@@ -9,9 +9,11 @@ import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.UnreadableZnodes;
 import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.Stat;
+import java.util.concurrent.CompletableFuture;
 
 /** {@code tree}: a subtree as a drawing, each znode with its size. */
 public final class TreeCommand implements Command {
@@ -44,11 +46,12 @@ public final class TreeCommand implements Command {
             if (step.parent() == null) {
                 return "";
             }
-            StringBuilder lines = new StringBuilder(step.isLast() ? "└── " : "├── ");
+            String[] lines = new String[step.depth()];
+            lines[step.depth() - 1] = step.isLast() ? "└── " : "├── ";
             for (Step above = step.parent(); above.parent() != null; above = above.parent()) {
-                lines.insert(0, above.isLast() ? "    " : "│   ");
+                lines[above.depth() - 1] = above.isLast() ? "    " : "│   ";
             }
-            return lines.toString();
+            return String.join("", lines);
         }
 
         @Override
@@ -67,7 +70,9 @@ public final class TreeCommand implements Command {
         int depthMax = in.number("L", Integer.MAX_VALUE);
         Output output = in.pagedOutput();
         UnreadableZnodes unreadable = new UnreadableZnodes(output);
-        Walk.ofChildren(in.client(), depthMax).run(in.path(), new Walk.Visitor<>() {
+        Progress progress =
+                in.has("L") ? in.progress(() -> CompletableFuture.completedFuture(0L)) : in.progress(in.path());
+        Walk.ofChildren(in.client(), depthMax).showing(in.unlessPiped(progress)).run(in.path(), new Walk.Visitor<>() {
             @Override
             public boolean visit(Step step, Children children) {
                 output.show(new Branch(step, children.stat()));

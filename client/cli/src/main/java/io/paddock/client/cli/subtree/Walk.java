@@ -6,6 +6,7 @@ import io.paddock.client.NodeData;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Watcher;
 import io.paddock.client.cli.command.CommandFailure;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
@@ -50,6 +51,8 @@ public final class Walk<T> {
 
     /** The heap of the leaves that wait for their turn. */
     private long leafBytes;
+
+    private Progress progress = new Progress(null);
 
     /** Of how many znodes the reader needs the data. */
     enum DataUse {
@@ -128,6 +131,12 @@ public final class Walk<T> {
         return CompletableFuture.completedFuture(children);
     }
 
+    /** Makes the walk advance the progress line by 1 for each znode. */
+    public Walk<T> showing(Progress line) {
+        progress = line;
+        return this;
+    }
+
     /** Returns the window for further requests of the visitor. */
     RequestWindow window() {
         return window;
@@ -162,14 +171,15 @@ public final class Walk<T> {
                 return;
             }
             Siblings<Read<T>> siblings = toCome.peek();
-            if (!siblings.hasNext()) {
-                toCome.remove();
-                continue;
-            }
             readAhead(toCome);
             Step step = siblings.peek();
+            CompletableFuture<Read<T>> ahead = siblings.take();
+            if (!siblings.hasNext()) {
+                toCome.remove(); // Each entry keeps a znode to visit, so readAhead looks at a bounded number of
+                // entries.
+            }
             try {
-                visit(step, siblings.take(), visitor, toCome);
+                visit(step, ahead, visitor, toCome);
             } catch (RefusedException.NoNode e) {
                 // It is gone.
             } catch (RefusedException e) {
@@ -184,6 +194,7 @@ public final class Walk<T> {
         if (read.names == null) {
             read = readInTurn(step, read.stat);
         }
+        progress.advance(1);
         if (!visitor.visit(step, read.node) || read.names.isEmpty()) {
             return;
         }

@@ -3,14 +3,17 @@ package io.paddock.client.cli.subtree;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.common.Stat;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +48,21 @@ class WalkTest {
         grandchildren = 1_000;
         visitFolders(Walk.ofChildren(client(), 1));
         assertThat(events).containsExactly("list /", "/", "/0", "/1", "/2");
+    }
+
+    /** Each request carries a path, so the total length of the paths is the size of the job. */
+    @Test
+    void aChainCostsMemoryInProportionToItsPaths() throws Exception {
+        grandchildren = 1;
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        AtomicLong pathChars = new AtomicLong();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        Walk.ofChildren(client(), 3_000).run("/0", (step, children) -> {
+            pathChars.addAndGet(step.path().length());
+            return true;
+        });
+        assertThat(pathChars).hasValue(3_001L * 3_002);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(30 * pathChars.get());
     }
 
     private void visitFolders(Walk<Children> walk) throws Exception {

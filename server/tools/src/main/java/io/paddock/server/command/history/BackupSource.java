@@ -1,5 +1,6 @@
 package io.paddock.server.command.history;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.server.admin.history.HistoryFields;
 import io.paddock.server.admin.history.HistoryParameters;
 import io.paddock.server.backup.BackupFiles;
@@ -8,7 +9,6 @@ import io.paddock.server.storage.history.HistoryPage;
 import io.paddock.server.storage.history.HistoryQuery;
 import io.paddock.server.storage.history.Position;
 import io.paddock.server.storage.recovery.DataDirs;
-import io.paddock.server.toolkit.Progress;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.paddock.server.command.history;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.common.Path;
 import io.paddock.server.admin.history.HistoryFields;
 import io.paddock.server.admin.history.HistoryParameters;
@@ -15,7 +16,6 @@ import io.paddock.server.storage.history.HistorySource;
 import io.paddock.server.storage.history.PastSubtree;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.recovery.DataDirs;
-import io.paddock.server.toolkit.Progress;
 import io.paddock.server.tree.Tree;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -91,7 +91,7 @@ public final class RestoreSubtreeCommand implements Subcommand {
         SubtreeImport.Counts counts;
         try (Client client = servers.sessionBuilder(terminal).open()) {
             requireParent(client, target);
-            Output refusals = new Output(new Warnings(terminal), Format.TEXT, Style.PLAIN, true);
+            Output refusals = new Output(new Warnings(terminal), Format.TEXT, Style.PLAIN, true, terminal.progress());
             counts = new SubtreeImport(client, refusals, target.toString(), overwrite, !apply, counterSteps)
                     .run(out -> source.export(root, zxid, out), (znode, replaces) -> list(terminal, znode, replaces));
         } catch (ClientException e) {

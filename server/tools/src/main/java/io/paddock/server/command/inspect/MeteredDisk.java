@@ -1,8 +1,8 @@
 package io.paddock.server.command.inspect;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.server.doctor.installation.ReadOnlyDisk;
 import io.paddock.server.storage.DiskFile;
-import io.paddock.server.toolkit.Progress;
 import io.paddock.server.toolkit.ProgressReportingFile;
 import java.io.IOException;
 import java.nio.file.Path;

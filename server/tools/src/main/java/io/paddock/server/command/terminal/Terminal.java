@@ -2,7 +2,7 @@ package io.paddock.server.command.terminal;
 
 import io.paddock.client.cli.output.Json;
 import io.paddock.client.cli.output.Printable;
-import io.paddock.server.toolkit.Progress;
+import io.paddock.client.cli.output.Progress;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -57,7 +57,7 @@ public final class Terminal {
         this.charset = charset;
         this.encoder = charset.newEncoder();
         this.interactive = terminals.contains("1");
-        this.progress = new Progress(terminals.contains("2") ? this.err : null);
+        this.progress = new Progress(terminals.contains("2") ? this.err::print : null);
     }
 
     public static Terminal ofProcess() {
