@@ -40,9 +40,10 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Parses the command line of {@code bin/paddock}, runs the subcommand, and turns its failures into messages and exit codes. */
-@Command(
-        name = "paddock",
-        subcommands = {
+@Command(name = "paddock")
+public final class PaddockMain {
+
+    private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             SessionCommand.class,
             SessionsCommand.class,
@@ -61,9 +62,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             PurgeCommand.class,
             InitCommand.class,
             DemoCommand.class,
-            TrialCommand.class,
-        })
-public final class PaddockMain {
+            TrialCommand.class);
 
     private static final int HELP_COLUMNS = 100;
 
@@ -128,12 +127,29 @@ public final class PaddockMain {
     /** Returns a parser with all subcommands registered. */
     public static CommandLine parser() {
         CommandLine parser = new CommandLine(new PaddockMain());
+        COMMANDS.forEach(parser::addSubcommand);
         ScriptCommands.all().forEach(command -> parser.addSubcommand(command.name(), command));
+        return configure(parser.addSubcommand(new CompletionCommand()));
+    }
+
+    /** Returns a parser with only the subcommand that the arguments name, if they name one. Building all would take most of the start time. */
+    static CommandLine parserFor(List<String> args) {
+        if (args.equals(List.of("--version"))) {
+            return configure(new CommandLine(new PaddockMain()));
+        }
+        for (Class<?> command : COMMANDS) {
+            if (args.indexOf(command.getAnnotation(Command.class).name()) == 0) {
+                return configure(new CommandLine(new PaddockMain()).addSubcommand(command));
+            }
+        }
+        return parser();
+    }
+
+    private static CommandLine configure(CommandLine parser) {
         parser.getSubcommands()
                 .values()
                 .forEach(each -> each.setOverwrittenOptionsAllowed(each.getCommand() instanceof Aliased));
-        return parser.addSubcommand(new CompletionCommand())
-                .setExpandAtFiles(false) // A znode's name or a user's name may begin with @.
+        return parser.setExpandAtFiles(false) // A znode's name or a user's name may begin with @.
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpLongOptionsMaxWidth(30)
                 .setUsageHelpWidth(HELP_COLUMNS);
@@ -145,7 +161,7 @@ public final class PaddockMain {
         if (isHelpCommand) {
             args.add("--" + args.remove(0));
         }
-        CommandLine command = parser();
+        CommandLine command = parserFor(args);
         Aliased alias = Aliased.script(terminal).isEmpty()
                 ? null
                 : command.getSubcommands().get(args.get(0)).getCommand();

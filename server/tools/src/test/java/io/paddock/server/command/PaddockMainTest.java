@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,15 @@ class PaddockMainTest {
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.out()).isEmpty();
         assertThat(run.err()).contains(message, " --help.").doesNotContain("secret");
+    }
+
+    @Test
+    void aCallBuildsOnlyTheSubcommandThatItNames() {
+        assertThat(PaddockMain.parserFor(List.of("status", "--json")).getSubcommands())
+                .containsOnlyKeys("status");
+        assertThat(PaddockMain.parserFor(List.of("--version")).getSubcommands()).isEmpty();
+        assertThat(PaddockMain.parserFor(List.of("--help", "status")).getSubcommands())
+                .containsKeys("status", "shell");
     }
 
     @Test
