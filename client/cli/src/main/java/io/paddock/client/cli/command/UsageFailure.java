@@ -1,6 +1,7 @@
 package io.paddock.client.cli.command;
 
 import java.util.List;
+import org.apache.commons.cli.Option;
 
 /** A command was called in a way in which it cannot be called. */
 public final class UsageFailure extends CommandFailure {
@@ -28,6 +29,8 @@ public final class UsageFailure extends CommandFailure {
     }
 
     private static String text(CommandSpec spec) {
-        return WITH_TABLE.contains(spec.name()) ? spec.usage() + "\n" + OptionTable.of(spec.options()) : spec.usage();
+        // ZooKeeper's shell has no long options.
+        List<Option> shown = spec.options().stream().filter(option -> !option.hasLongOpt()).toList();
+        return WITH_TABLE.contains(spec.name()) ? spec.usage() + "\n" + OptionTable.of(shown) : spec.usage();
     }
 }

@@ -70,6 +70,10 @@ public final class Connection {
         oneCommand = true;
     }
 
+    public boolean isOneCommand() {
+        return oneCommand;
+    }
+
     private ClientBuilder builder(String servers) {
         try {
             return settings.builder(servers);

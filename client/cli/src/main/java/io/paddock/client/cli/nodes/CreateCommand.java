@@ -28,8 +28,10 @@ public final class CreateCommand implements Command {
             .flag("c", "Container: deleted after its last child is deleted")
             .flag("p", "Create missing parents; only you and the znode's writers may delete their children")
             .value("t", "TTL in ms: deleted when it has no children and was not modified for this long")
+            .longOption(ValueFile.OPTION, "file", "Take the data from this file; - is standard input. An ACL follows the path")
             .examples(
                     "create /app \"some data\"",
+                    "create /app --file app.yaml",
                     "create -e -s /app/member- host-1",
                     "create /app/secret data digest:bob:HASH:cdrwa")
             .needs(1)
@@ -91,8 +93,16 @@ public final class CreateCommand implements Command {
         } else {
             node = container ? NewNode.container(path) : NewNode.persistent(path);
         }
-        byte[] data = in.count() > 1 ? in.word(1).getBytes(StandardCharsets.UTF_8) : null;
-        return (sequential ? node.sequential() : node).data(data).acl(acl(in));
+        return (sequential ? node.sequential() : node).data(data(in)).acl(acl(in));
+    }
+
+    private static byte[] data(Invocation in) throws CommandFailure {
+        if (!in.has(ValueFile.OPTION)) {
+            return in.count() > 1 ? in.word(1).getBytes(StandardCharsets.UTF_8) : null;
+        } else if (in.count() > 2) {
+            throw new CommandFailure("--file gives the data, so only an ACL may follow the path.");
+        }
+        return ValueFile.read(in);
     }
 
     /** 0 if none is asked for. */
@@ -124,10 +134,11 @@ public final class CreateCommand implements Command {
     }
 
     private static List<Acl> acl(Invocation in) throws CommandFailure {
-        if (in.count() < 3) {
+        String text = in.word(in.has(ValueFile.OPTION) ? 1 : 2);
+        if (text == null) {
             return Acl.OPEN;
         }
-        List<Acl> acl = AclText.parse(in.word(2), in.output());
+        List<Acl> acl = AclText.parse(text, in.output());
         if (acl.isEmpty()) {
             in.output().error("KeeperErrorCode = InvalidACL");
             throw new CommandFailure("Acl is not valid : null", "Write it as world:anyone:cdrwa");

@@ -4,6 +4,7 @@ import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.cli.command.UsageFailure;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.common.Stat;
 import java.nio.charset.StandardCharsets;
@@ -17,8 +18,10 @@ public final class SetCommand implements Command {
             .flag("s", "Print znode stats additionally")
             .value("v", "Set with an expected version")
             .flag("b", "Supply data in base64 format")
-            .examples("set /app \"new data\"", "set -v 3 /app data", "set -b /app aGVsbG8=")
-            .needs(2);
+            .longOption(ValueFile.OPTION, "file", "Take the data from this file; - is standard input")
+            .examples("set /app \"new data\"", "set -v 3 /app data", "set -b /app aGVsbG8=", "set /app --file app.yaml")
+            .needs(1)
+            .optional(1);
 
     @Override
     public CommandSpec spec() {
@@ -27,8 +30,14 @@ public final class SetCommand implements Command {
 
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
+        boolean fromFile = in.has(ValueFile.OPTION);
+        if (!fromFile && in.count() < 2) {
+            throw new UsageFailure(SPEC);
+        } else if (fromFile && (in.count() > 1 || in.has("b"))) {
+            throw new CommandFailure("--file gives the exact bytes, so it cannot be combined with data or -b.");
+        }
         int version = in.number("v", -1);
-        byte[] data = data(in.word(1), in.has("b"));
+        byte[] data = fromFile ? ValueFile.read(in) : data(in.word(1), in.has("b"));
         String path = in.path();
         in.noteSent(data);
         Stat stat = in.blocking().setData(path, data, version);
