@@ -6,6 +6,7 @@ import io.paddock.client.cli.command.Screen;
 import io.paddock.client.cli.connection.ClientProperties;
 import io.paddock.client.cli.connection.Connection;
 import io.paddock.client.cli.connection.ConnectionSettings;
+import io.paddock.client.cli.export.ExportCommand;
 import io.paddock.client.cli.nodes.GetCommand;
 import io.paddock.client.cli.output.Format;
 import io.paddock.client.cli.output.Output;
@@ -14,7 +15,6 @@ import io.paddock.client.cli.output.Sink;
 import io.paddock.client.cli.output.StreamSink;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.shell.Shell;
-import io.paddock.client.cli.subtree.ExportCommand;
 import io.paddock.client.cli.terminal.Cancellation;
 import io.paddock.client.cli.terminal.LateScreen;
 import io.paddock.client.cli.terminal.TerminalConsole;
@@ -160,7 +160,10 @@ public final class Main {
     }
 
     private int work(Sink sink, Screen screen, ConnectionSettings settings) throws IOException, InterruptedException {
-        boolean quiet = options.quiet() || wantsJson() || ExportCommand.usesStandardOutput(options.command()) || GetCommand.writesFile(options.command());
+        boolean quiet = options.quiet()
+                || wantsJson()
+                || ExportCommand.usesStandardOutput(options.command())
+                || GetCommand.writesFile(options.command());
         Output output = new Output(sink, options.format(), style(), quiet);
         Connection connection = new Connection(settings, output);
         Shell shell = new Shell(Commands.table(), connection, output, new Invoker(connection, output, screen));

@@ -97,6 +97,8 @@ class ArchitectureTest {
             command    -> connection line output
             subtree    -> command connection output
             access     -> command connection output subtree
+            export     -> command output subtree
+            plan       -> command connection output subtree access export
             nodes      -> command connection output subtree access
             quota      -> command connection output subtree
             watches    -> command connection output

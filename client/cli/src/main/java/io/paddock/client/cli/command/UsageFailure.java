@@ -30,7 +30,8 @@ public final class UsageFailure extends CommandFailure {
 
     private static String text(CommandSpec spec) {
         // ZooKeeper's shell has no long options.
-        List<Option> shown = spec.options().stream().filter(option -> !option.hasLongOpt()).toList();
+        List<Option> shown =
+                spec.options().stream().filter(option -> !option.hasLongOpt()).toList();
         return WITH_TABLE.contains(spec.name()) ? spec.usage() + "\n" + OptionTable.of(shown) : spec.usage();
     }
 }

@@ -28,7 +28,10 @@ public final class CreateCommand implements Command {
             .flag("c", "Container: deleted after its last child is deleted")
             .flag("p", "Create missing parents; only you and the znode's writers may delete their children")
             .value("t", "TTL in ms: deleted when it has no children and was not modified for this long")
-            .longOption(ValueFile.OPTION, "file", "Take the data from this file; - is standard input. An ACL follows the path")
+            .longOption(
+                    ValueFile.OPTION,
+                    "file",
+                    "Take the data from this file; - is standard input. An ACL follows the path")
             .examples(
                     "create /app \"some data\"",
                     "create /app --file app.yaml",

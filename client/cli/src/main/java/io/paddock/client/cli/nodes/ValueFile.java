@@ -53,7 +53,8 @@ final class ValueFile {
     /** The data may be a secret, so only the owner can read the file. A failure leaves an earlier file as it was. */
     private static void toFile(Path file, byte[] data, boolean overwrite) throws IOException, CommandFailure {
         if (Files.exists(file) && !overwrite) {
-            throw new CommandFailure(file + " already exists and was not replaced.", "Name another file, or add --overwrite.");
+            throw new CommandFailure(
+                    file + " already exists and was not replaced.", "Name another file, or add --overwrite.");
         }
         Path temporary = PrivateFiles.createFile(file.resolveSibling("zkcli-" + UUID.randomUUID() + ".part"));
         try {
@@ -68,7 +69,8 @@ final class ValueFile {
         if (in.output().isTerminal()) {
             throw new CommandFailure("The data could control the terminal. Redirect standard output, or name a file.");
         } else if (!in.output().isQuiet() || in.has("s")) {
-            throw new CommandFailure("Standard output would carry more than the data. Start the shell with -q and omit -s, or name a file.");
+            throw new CommandFailure(
+                    "Standard output would carry more than the data. Start the shell with -q and omit -s, or name a file.");
         }
         in.output().flush();
         new FileOutputStream(FileDescriptor.out).write(data); // The shell still needs the descriptor, so it stays open.

@@ -1,14 +1,14 @@
 package io.paddock.client.cli.subtree;
 
 /** Numbers of bytes as people read them. */
-final class Size {
+public final class Size {
 
     private static final String UNITS = "KMGT";
 
     private Size() {}
 
     /** {@code 17 B}, {@code 3.2 KB}. */
-    static String of(long bytes) {
+    public static String of(long bytes) {
         if (bytes < 1024) {
             return bytes + " B";
         }

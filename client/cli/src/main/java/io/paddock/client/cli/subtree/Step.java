@@ -65,7 +65,7 @@ public final class Step {
         return depth;
     }
 
-    static String parentOf(String path) {
+    public static String parentOf(String path) {
         return path.substring(0, Math.max(1, path.lastIndexOf('/')));
     }
 }

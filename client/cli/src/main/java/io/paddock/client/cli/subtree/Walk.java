@@ -55,7 +55,7 @@ public final class Walk<T> {
     private Progress progress = new Progress(null);
 
     /** Of how many znodes the reader needs the data. */
-    enum DataUse {
+    public enum DataUse {
         NONE,
         SOME,
         ALL
@@ -63,7 +63,7 @@ public final class Walk<T> {
 
     /** Reads what the visitor needs of a znode. Any thread may call it. */
     @FunctionalInterface
-    interface Reader<T> {
+    public interface Reader<T> {
 
         /** @param data null unless the walk has already read the data */
         CompletableFuture<T> read(RequestWindow window, String path, Children children, NodeData data);
@@ -122,7 +122,7 @@ public final class Walk<T> {
         return new Walk<>(client, Walk::childrenOnly, DataUse.NONE, Integer.MAX_VALUE, watcher);
     }
 
-    static <T> Walk<T> of(Client client, Reader<T> reader, DataUse dataUse) {
+    public static <T> Walk<T> of(Client client, Reader<T> reader, DataUse dataUse) {
         return new Walk<>(client, reader, dataUse, Integer.MAX_VALUE, null);
     }
 
@@ -138,7 +138,7 @@ public final class Walk<T> {
     }
 
     /** Returns the window for further requests of the visitor. */
-    RequestWindow window() {
+    public RequestWindow window() {
         return window;
     }
 

@@ -6,7 +6,7 @@ import io.paddock.client.cli.output.Format;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Sink;
 import io.paddock.client.cli.output.Style;
-import io.paddock.client.cli.subtree.SubtreeImport;
+import io.paddock.client.cli.plan.SubtreeImport;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;

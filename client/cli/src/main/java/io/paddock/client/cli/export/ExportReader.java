@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -15,7 +15,7 @@ import java.io.StringReader;
  *
  * <p>Owned by the reading thread.
  */
-final class ExportReader implements AutoCloseable {
+public final class ExportReader implements AutoCloseable {
 
     private final LineFile lines;
     private final JsonParser json;
@@ -35,7 +35,7 @@ final class ExportReader implements AutoCloseable {
     }
 
     /** Opens an export and reads its header. The reader takes ownership of the stream. */
-    static ExportReader open(InputStream in) throws IOException {
+    public static ExportReader open(InputStream in) throws IOException {
         LineFile lines = LineFile.open(in);
         try {
             return new ExportReader(lines);
@@ -45,12 +45,12 @@ final class ExportReader implements AutoCloseable {
         }
     }
 
-    ExportHeader header() {
+    public ExportHeader header() {
         return header;
     }
 
     /** Returns the next znode, or null at the end of the file. */
-    ExportedNode next() throws IOException {
+    public ExportedNode next() throws IOException {
         try {
             firstLine = 0;
             if (json.nextToken() == null) {
@@ -64,7 +64,7 @@ final class ExportReader implements AutoCloseable {
     }
 
     /** Returns an exception that reports a problem with the znode that was read last. */
-    IOException error(String problem) {
+    public IOException error(String problem) {
         return new IOException("line " + firstLine + ": " + problem);
     }
 
@@ -87,7 +87,7 @@ final class ExportReader implements AutoCloseable {
     }
 
     /** Returns the number of bytes read so far. */
-    long position() {
+    public long position() {
         return lines.position();
     }
 

@@ -1,6 +1,7 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
 import io.paddock.client.Client;
+import io.paddock.client.cli.export.ExportReader;
 import io.paddock.client.cli.output.Output;
 import java.io.IOException;
 import java.io.OutputStream;

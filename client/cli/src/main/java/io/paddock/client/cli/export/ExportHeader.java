@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -14,15 +14,15 @@ import java.io.StringReader;
  * @param parentSequence the sequence counter of the root's parent; 0 if unknown
  * @param gapAfter the zxid after which the export's source lacked transactions, or null
  */
-record ExportHeader(String root, int parentSequence, String gapAfter) {
+public record ExportHeader(String root, int parentSequence, String gapAfter) {
 
     private static final int VERSION = 1;
 
-    ExportHeader(String root) {
+    public ExportHeader(String root) {
         this(root, 0, null);
     }
 
-    String line() {
+    public String line() {
         return Json.line(Fields.of("export", VERSION).and("root", root));
     }
 

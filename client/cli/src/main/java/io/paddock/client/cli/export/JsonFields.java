@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -18,7 +18,7 @@ import java.util.Set;
  *
  * <p>Owned by the reading thread.
  */
-final class JsonFields {
+public final class JsonFields {
 
     private static final int QUOTED_CHARS_MAX = 80;
 
@@ -185,7 +185,7 @@ final class JsonFields {
         return new IOException(quote(name) + " is " + value + "; expected " + expected);
     }
 
-    static String quote(String text) {
+    public static String quote(String text) {
         String shown = text.length() > QUOTED_CHARS_MAX ? text.substring(0, QUOTED_CHARS_MAX) + "..." : text;
         return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(shown)) + '"';
     }

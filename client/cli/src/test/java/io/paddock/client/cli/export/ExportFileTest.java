@@ -1,11 +1,11 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.client.cli.command.CommandFailure;
-import io.paddock.client.cli.subtree.ExportedNode.Edition;
+import io.paddock.client.cli.export.ExportedNode.Edition;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,9 @@ import io.paddock.client.Client;
 import io.paddock.client.Created;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
+import io.paddock.client.cli.export.ExportHeader;
+import io.paddock.client.cli.export.ExportReader;
+import io.paddock.client.cli.export.ExportedNode;
 import io.paddock.client.cli.output.Format;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.StreamSink;

@@ -1,10 +1,11 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.cli.command.ErrorTexts;
+import io.paddock.client.cli.subtree.Step;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Steps;
 import io.paddock.common.Acl;

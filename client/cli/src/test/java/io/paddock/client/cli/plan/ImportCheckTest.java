@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import io.paddock.client.cli.export.ExportReader;
+import io.paddock.client.cli.export.ExportedNode;
 import io.paddock.client.cli.output.Format;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.StreamSink;

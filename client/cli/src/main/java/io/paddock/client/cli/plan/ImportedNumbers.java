@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
 import static io.paddock.common.protocol.RaiseVersions.NUMBER_MAX;
 import static io.paddock.common.protocol.RaiseVersions.isAbove;
@@ -7,7 +7,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.paddock.client.Client;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.ErrorTexts;
-import io.paddock.client.cli.subtree.ExportedNode.Numbers;
+import io.paddock.client.cli.export.ExportedNode.Numbers;
+import io.paddock.client.cli.subtree.Step;
 import io.paddock.client.compound.Extensions;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;

@@ -1,12 +1,17 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.ErrorTexts;
+import io.paddock.client.cli.export.ExportHeader;
+import io.paddock.client.cli.export.ExportReader;
+import io.paddock.client.cli.export.ExportedNode;
+import io.paddock.client.cli.export.ExportedNode.Numbers;
+import io.paddock.client.cli.export.JsonFields;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Progress;
-import io.paddock.client.cli.subtree.ExportedNode.Numbers;
+import io.paddock.client.cli.subtree.Step;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.Acl;

@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.common.BusyFiles;

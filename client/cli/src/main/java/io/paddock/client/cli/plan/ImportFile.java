@@ -1,5 +1,6 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
+import io.paddock.client.cli.export.ExportReader;
 import io.paddock.common.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.FilterInputStream;

@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.Command;

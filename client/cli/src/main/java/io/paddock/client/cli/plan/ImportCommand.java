@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
 import io.paddock.client.ClientException;
 import io.paddock.client.cli.command.Command;
@@ -6,6 +6,7 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.PathCheck;
+import io.paddock.client.cli.export.ExportReader;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,5 +1,8 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
+import io.paddock.client.cli.export.ExportReader;
+import io.paddock.client.cli.export.ExportedNode;
+import io.paddock.client.cli.export.JsonFields;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Progress;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.plan;
 
 import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;

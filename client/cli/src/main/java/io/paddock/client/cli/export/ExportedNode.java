@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -37,7 +37,7 @@ import java.util.regex.Pattern;
  * @param container only exports from files show this and the TTL, so the shell writes neither
  * @param ttlMs 0 for none
  */
-record ExportedNode(
+public record ExportedNode(
         String path,
         byte[] data,
         List<Acl> acl,
@@ -58,8 +58,8 @@ record ExportedNode(
      *
      * @param ctime ms since 1970, as are those of mtime
      */
-    record Edition(long mzxid, int aclVersion, long ctime, long mtime) {
-        static Edition of(Stat stat) {
+    public record Edition(long mzxid, int aclVersion, long ctime, long mtime) {
+        public static Edition of(Stat stat) {
             return new Edition(stat.mzxid(), stat.aversion(), stat.ctime(), stat.mtime());
         }
 
@@ -70,15 +70,15 @@ record ExportedNode(
     }
 
     /** The numbers from which a znode continues. */
-    record Numbers(int nextSequence, int dataVersion) {
-        static final Numbers NEW = new Numbers(0, 0);
+    public record Numbers(int nextSequence, int dataVersion) {
+        public static final Numbers NEW = new Numbers(0, 0);
 
-        static Numbers of(Stat stat) {
+        public static Numbers of(Stat stat) {
             return new Numbers(RaiseVersions.nextSequenceOf(stat), stat.version());
         }
     }
 
-    ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, boolean ephemeral) {
+    public ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, boolean ephemeral) {
         this(path, data, acl, edition, ephemeral, null, false, 0);
     }
 
@@ -87,17 +87,17 @@ record ExportedNode(
     }
 
     /** True if the server hides a password of the list: what it shows is no list that could be set. */
-    boolean isMasked() {
+    public boolean isMasked() {
         return isMasked(acl);
     }
 
-    static boolean isMasked(List<Acl> acl) {
+    public static boolean isMasked(List<Acl> acl) {
         return acl.stream()
                 .anyMatch(entry ->
                         "digest".equals(entry.id().scheme()) && entry.id().id().endsWith(":x"));
     }
 
-    String line() {
+    public String line() {
         String text = textOrNull(data);
         Fields fields = Fields.of("path", path);
         if (data == null || text != null) {

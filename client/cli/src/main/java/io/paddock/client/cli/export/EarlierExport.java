@@ -1,7 +1,7 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import io.paddock.client.cli.command.CommandFailure;
-import io.paddock.client.cli.subtree.ExportedNode.Edition;
+import io.paddock.client.cli.export.ExportedNode.Edition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
 import io.paddock.client.Children;
 import io.paddock.client.Client;
@@ -7,9 +7,12 @@ import io.paddock.client.NodeData;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.ErrorTexts;
+import io.paddock.client.cli.export.ExportedNode.Edition;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Progress;
-import io.paddock.client.cli.subtree.ExportedNode.Edition;
+import io.paddock.client.cli.subtree.Size;
+import io.paddock.client.cli.subtree.Step;
+import io.paddock.client.cli.subtree.Walk;
 import io.paddock.client.compound.RequestWindow;
 import java.io.IOException;
 import java.io.UncheckedIOException;

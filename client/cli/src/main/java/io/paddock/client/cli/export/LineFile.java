@@ -1,5 +1,6 @@
-package io.paddock.client.cli.subtree;
+package io.paddock.client.cli.export;
 
+import io.paddock.client.cli.subtree.Size;
 import io.paddock.common.TextFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;

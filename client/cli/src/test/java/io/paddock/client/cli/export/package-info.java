@@ -1,0 +1,2 @@
+/** Export files. */
+package io.paddock.client.cli.export;

@@ -1,0 +1,2 @@
+/** Plans and imports. */
+package io.paddock.client.cli.plan;
