@@ -2,6 +2,8 @@ package io.paddock.simulation;
 
 import static io.paddock.simulation.WorkingLeader.SAMPLE_MS;
 
+import io.paddock.server.zab.peer.ZabOptions;
+
 /**
  * Checks L6 with a client that stays away for as long as it may, reconnects at the working leader, and leaves again. Its limit is its timeout, in time
  * with a working leader. A new leader gives it a whole timeout, up to a silence of 4/3 of the timeout.
@@ -16,8 +18,12 @@ final class ReturningClient implements WorkingLeader.Listener {
     private final int timeoutMs;
 
     private ClientSession session;
-    /** The time with a working leader, plus a heartbeat for each outage. The next three fields are readings of it. */
+    /** The time with a working leader, plus the cost of each outage. The next three fields are readings of it. */
     private long clockMs;
+    /** How much more of the present outage counts while the leader runs, because it does not count as cut off yet. */
+    private long unnoticedMs;
+    /** Null before the first sample. */
+    private SimPeer lastLeader;
 
     private long attemptMs;
     /** When the client sent its last connect request that was accepted. */
@@ -55,6 +61,8 @@ final class ReturningClient implements WorkingLeader.Listener {
     @Override
     public void onOutage() {
         clockMs += leader.heartbeatMs();
+        ZabOptions options = world.zabOptions();
+        unnoticedMs = Math.min(options.confirmationTimeoutMs(), options.tickMs() / 2) - options.pingMs();
         isInTime = false;
         if (session.socket() != null) {
             // A leader may have heard this attempt or not, so the session's limit is unknown.
@@ -75,8 +83,12 @@ final class ReturningClient implements WorkingLeader.Listener {
     @Override
     public void onSample() {
         if (leader.server() == null) {
+            clockMs +=
+                    unnoticedMs > 0 && lastLeader != null && lastLeader.leads() && !lastLeader.pauses() ? SAMPLE_MS : 0;
+            unnoticedMs -= SAMPLE_MS;
             return;
         }
+        lastLeader = leader.server();
         clockMs += SAMPLE_MS;
         long spareMs = limitMs - TRAVEL_MS - clockMs;
         if (session.isEstablished()) {

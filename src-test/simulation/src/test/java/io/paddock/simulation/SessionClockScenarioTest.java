@@ -43,6 +43,34 @@ class SessionClockScenarioTest {
         assertThat(isOpen()).isFalse();
     }
 
+    /** On a slow link, the leader hears its quorum only once for each large write. */
+    @Test
+    void aDeadSessionExpiresInTimeAlthoughTheLeaderRarelyHearsItsQuorum() {
+        stage = new Stage(3, 0, ServerOptions.SHIPPED.zab());
+        open(1, 2, 3);
+        long endMs = stage.nowMs() + TIMEOUT_MS + ServerOptions.SHIPPED.zab().tickMs() + 500;
+        while (stage.nowMs() < endMs) {
+            stage.peer(1).pause(700);
+            stage.peer(2).pause(700);
+            stage.pass(750);
+        }
+        assertThat(isOpen()).isFalse();
+        assertThat(stage.simulation().world().witness().establishedCount()).isOne();
+    }
+
+    /** The pause is shorter than the leader timeout, and longer than the session's timeout. */
+    @Test
+    void aShortSessionSurvivesAPauseOfTheFollowers() {
+        stage.boot(1, 2, 3);
+        stage.leaderOf(1, 2, 3);
+        client = Probe.at(stage.peer(1), 2 * (int) OPTIONS.tickMs());
+        stage.await("the session is open", client::isOpen);
+        stage.peer(1).pause(800);
+        stage.peer(2).pause(800);
+        stage.pass(850);
+        assertThat(isOpen()).isTrue();
+    }
+
     @Test
     void aFormerLeaderDoesNotRenewASessionWithActivityFromBeforeItsPause() {
         open(1, 2, 3);

@@ -487,12 +487,14 @@ public final class Leading implements EnsembleRole {
     }
 
     /**
-     * Returns the time in ms since this leader last received packets from a quorum of serving servers; {@link Long#MAX_VALUE} if none is
-     * connected.
+     * Returns for how many more ms sessions age if this leader receives no further packet from a quorum of serving servers. The result is 0 or
+     * less if they have stopped.
      */
-    public long quorumSilentMs(long nowMs) {
+    public long sessionsAgeForMs(long nowMs) {
         long receivedMs = learners.quorumHeardAtMs(nowMs);
-        return receivedMs == SessionReports.NEVER ? Long.MAX_VALUE : nowMs - receivedMs;
+        return receivedMs == SessionReports.NEVER
+                ? 0
+                : receivedMs + self.options().agingWithoutQuorumMs() - nowMs;
     }
 
     public int waitingSyncs() {

@@ -257,7 +257,7 @@ public final class Sequencer {
     }
 
     void onTick() {
-        clock.renew(leading.quorumSilentMs(time.memberMs()));
+        clock.renewFor(leading.sessionsAgeForMs(time.memberMs()));
         if (portionEnd == 0) {
             expirePortion();
         }

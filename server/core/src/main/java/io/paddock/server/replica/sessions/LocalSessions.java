@@ -111,7 +111,7 @@ public final class LocalSessions {
     }
 
     public void onTick() {
-        clock.renew(0);
+        clock.renew();
         for (long id : table.expired(clock.nowMs(), EXPIRED_PER_TICK_MAX)) {
             listener.sessionExpired(id, table.timeoutMs(id));
             end(id);

@@ -28,10 +28,15 @@ public final class SessionClock {
         this.lastStopMs = time.nowMs();
     }
 
-    /** Keeps the clock running. {@code agoMs} is the time since this server was last able to receive heartbeats from its clients. */
-    public void renew(long agoMs) {
+    /** Keeps the clock running for the usual time. */
+    public void renew() {
+        renewFor(renewalMs);
+    }
+
+    /** Keeps the clock running for {@code ms}, but at most for the usual time. During a pause of this server, the clients' pings wait unread. */
+    public void renewFor(long ms) {
         countStop();
-        runsUntilMs = Math.max(runsUntilMs, time.nowMs() - Math.min(agoMs, renewalMs) + renewalMs);
+        runsUntilMs = Math.max(runsUntilMs, time.nowMs() + Math.min(ms, renewalMs));
     }
 
     public long nowMs() {

@@ -107,6 +107,14 @@ public record ZabOptions(
         return Math.max(silenceMs, 5 * pingMs());
     }
 
+    /**
+     * How long sessions go on aging after a running leader last heard a quorum: until it may be cut off. A live client's session must
+     * outlast that time, so it is at most half a tick, a quarter of the shortest default session. It always covers the gap between two heartbeats.
+     */
+    public long agingWithoutQuorumMs() {
+        return Math.max(heartbeatGapMs(), Math.min(confirmationTimeoutMs(), tickMs / 2));
+    }
+
     /** Of that time between two of its ticks, what a leader can hold against others. */
     public long watchedMs(long betweenTicksMs) {
         return Math.min(betweenTicksMs, heartbeatGapMs());

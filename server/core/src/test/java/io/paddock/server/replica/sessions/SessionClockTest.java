@@ -13,7 +13,7 @@ class SessionClockTest {
     void theClockStopsDuringAPauseAndContinuesWithTheNextRenewal() {
         at(10_000);
         assertThat(clock.nowMs()).isEqualTo(300);
-        clock.renew(0);
+        clock.renew();
         at(10_200);
         assertThat(clock.nowMs()).isEqualTo(500);
         assertThat(clock.toStepTime(1_000)).isEqualTo(10_700);
@@ -23,9 +23,9 @@ class SessionClockTest {
     void aRenewalCountsFromTheLastContact() {
         for (long ms = 100; ms < 2_000; ms += 20) {
             at(ms);
-            clock.renew(ms - 100);
+            clock.renewFor(400 - ms);
         }
-        clock.renew(Long.MAX_VALUE);
+        clock.renewFor(0);
         at(3_000);
         assertThat(clock.nowMs()).isEqualTo(400);
     }
@@ -33,7 +33,7 @@ class SessionClockTest {
     @Test
     void activityThatIsReportedAfterAStopDoesNotAgeByIt() {
         at(10_000);
-        clock.renew(0);
+        clock.renew();
         at(10_200);
         assertThat(clock.fromStepTime(250)).isEqualTo(300);
         assertThat(clock.fromStepTime(10_100)).isEqualTo(400);
