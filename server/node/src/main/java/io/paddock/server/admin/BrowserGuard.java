@@ -5,7 +5,9 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.paddock.server.config.ServerConfig;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -55,7 +57,16 @@ public final class BrowserGuard {
 
     /** Like {@link #hostRefusal}, but checks every request. Used for routes that only browsers use. */
     public String unknownHost(HttpHeaders headers) {
-        String host = headers.get(HttpHeaderNames.HOST, "");
+        List<String> hosts = headers.getAll(HttpHeaderNames.HOST); // A whole URL adds a second name.
+        return (hosts.isEmpty() ? List.of("") : hosts)
+                .stream()
+                        .map(this::refusalOf)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private String refusalOf(String host) {
         String name = PORT.matcher(host).replaceFirst("").toLowerCase(Locale.ROOT);
         boolean known = names.contains(name)
                 || names.contains(ANY)

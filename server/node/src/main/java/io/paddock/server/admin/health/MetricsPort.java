@@ -15,12 +15,12 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.http.AdminHttpResponse;
 import io.paddock.server.admin.http.Https;
+import io.paddock.server.admin.http.RequestDecoding;
 import io.paddock.server.descriptors.BoundedNioServerChannel;
 import io.paddock.server.descriptors.DescriptorBudget;
 import io.paddock.server.descriptors.DescriptorBudget.Use;
@@ -102,7 +102,8 @@ public final class MetricsPort {
         if (https != null) {
             https.appendTo(channel.pipeline(), channel.remoteAddress());
         }
-        channel.pipeline().addLast(new HttpServerCodec(), new Handler());
+        RequestDecoding.appendTo(channel.pipeline());
+        channel.pipeline().addLast(new Handler());
     }
 
     /** Closes the port and its connections. */

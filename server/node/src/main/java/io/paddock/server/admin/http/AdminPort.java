@@ -13,7 +13,6 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.handler.timeout.WriteTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -162,7 +161,8 @@ public final class AdminPort {
         if (https != null) {
             https.appendTo(pipeline, channel.remoteAddress());
         }
-        pipeline.addLast(new WriteTimeoutHandler(config.httpIdleMs(), TimeUnit.MILLISECONDS), new HttpServerCodec());
+        pipeline.addLast(new WriteTimeoutHandler(config.httpIdleMs(), TimeUnit.MILLISECONDS));
+        RequestDecoding.appendTo(pipeline);
         if (https != null) {
             Https.appendHeaderTo(pipeline);
         }

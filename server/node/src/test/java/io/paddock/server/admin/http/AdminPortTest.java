@@ -70,6 +70,39 @@ class AdminPortTest {
     }
 
     @Test
+    void aLineMayEndWithABareLineFeedExceptInAChunkedBody() throws Exception {
+        InetSocketAddress address = open("30000");
+        String chunked = "GET /commands/ruok HTTP/1.1\nConnection: close\nTransfer-Encoding: chunked\n\n";
+
+        assertThat(ask(address, "GET /commands/ruok HTTP/1.0\n\n")).startsWith("HTTP/1.1 200 ");
+        assertThat(ask(address, "GET /commands/ruok HTTP/1.0\r\nHost: a\r\n\n")).startsWith("HTTP/1.1 200 ");
+        assertThat(ask(address, chunked + "1\r\na\r\n0\r\n\r\n")).startsWith("HTTP/1.1 200 ");
+        assertThat(ask(address, chunked + "1;x\na\r\n0\r\n\r\n")).startsWith("HTTP/1.1 400 ");
+        assertThat(ask(address, chunked + "1\r\na\n0\r\n\r\n")).startsWith("HTTP/1.1 400 ");
+    }
+
+    @ParameterizedTest(name = "{0} with Host {1} and Origin {2}: {3}")
+    @CsvSource(delimiter = '|', textBlock = """
+            http://zk.example:8080/commands/ruok    |             |                     | 200
+            HTTPS://[::1]/commands/ruok?a=http://b/ | zk.example  |                     | 200
+            http://localhost                        |             |                     | 404
+            http://localhost/commands/ruok          | localhost   | http://localhost    | 200
+            http://localhost/commands/ruok          | bad.example | http://bad.example  | 403
+            http://bad.example/commands/ruok        | localhost   | http://localhost    | 403
+            http://bad.example/commands/ruok        |             | http://bad.example  | 403
+            http://localhost/commands/stmk          | localhost   | http://bad.example  | 403
+            http://user@localhost/commands/ruok     | localhost   |                     | 404
+            """)
+    void aWholeUrlIsServedUnlessABrowserUsesAForeignName(String url, String host, String origin, int status)
+            throws Exception {
+        String headers =
+                (host == null ? "" : "Host: " + host + "\r\n") + (origin == null ? "" : "Origin: " + origin + "\r\n");
+
+        assertThat(ask(open("30000"), "GET " + url + " HTTP/1.0\r\n" + headers + "\r\n"))
+                .startsWith("HTTP/1.1 " + status + " ");
+    }
+
+    @Test
     void aRequestThatIsTooLongIsRefusedBeforeItsEnd() throws Exception {
         InetSocketAddress address = open("30000");
         String much = "a".repeat(9_000);
