@@ -318,8 +318,9 @@ start() {
     echo "$pid_file cannot be written: change the permissions of its folder, or set ZOOPIDFILE.$(data_dir_advice)" >&2
     exit 1
   fi
+  # Without appending, the server would continue at its old offset after logrotate's copytruncate.
   nohup "${command[@]}" "-Dpaddock.start.report=$report" "-Dpaddock.start.errors=$errors" \
-    "${main[@]}" >"$out_file" 2>&1 </dev/null &
+    "${main[@]}" >>"$out_file" 2>&1 </dev/null &
   pid=$!
   printf '%s' "$pid" >"$pid_file" 2>/dev/null
   await_start "$pid" "$report"
@@ -494,7 +495,7 @@ case $action in
   print-cmd)
     (require_root_only_data "$config" 2>/dev/null && offer_folders)
     printf '%q ' "${command[@]}" "${main[@]}"
-    printf '> %q 2>&1 < /dev/null\n' "$out_file"
+    printf '>> %q 2>&1 < /dev/null\n' "$out_file"
     ;;
   stop)
     stop

@@ -54,6 +54,19 @@ class ZkServerScriptTest extends WithOneServer {
     }
 
     @Test
+    void aTruncatedOutputFileGetsNoNulBytes() throws IOException {
+        String config = server.file().toString();
+        paddock.zkServer("start", config).expectExit(0);
+        Path out = paddock.outFile(paddock.home().resolve("logs"));
+
+        Files.write(out, new byte[0]);
+        paddock.zkServer("stop", config).expectExit(0);
+
+        assertThat(Files.readString(out)).contains("Stopped").doesNotContain("\0");
+        assertThat(paddock.zkServer("print-cmd", config).out()).contains(" >> ");
+    }
+
+    @Test
     void aServerIsStartedAskedAndStopped() throws IOException {
         String config = server.file().toString();
         assertThat(paddock.zkServer("start", config))
