@@ -74,6 +74,38 @@ class GrayScenarioTest {
         requireFastFailover();
     }
 
+    @Test
+    void twoSlowFsyncsStopDelayingTheFailover() {
+        start(3, 0);
+        slowDownFsyncs(1_000, clients.connect(2));
+        stage.simulation().peers().values().forEach(peer -> peer.storage().fsyncTakes(0));
+        stage.pass(4 * 1_000);
+        requireFastFailover();
+    }
+
+    @Test
+    void slowFsyncsDoNotAgeWhileTheLeaderPauses() {
+        start(3, 0);
+        slowDownFsyncs(1_000, clients.connect(2));
+        stage.pass(2_000);
+        stage.peer(3).pause(2_900);
+        stage.pass(10_000);
+        assertThat(leaders()).isEqualTo(1);
+    }
+
+    /** An idle client loses its connection 2 s after the hang at the earliest, and gives up its session a timeout later. */
+    @Test
+    void aLeaderThatHangsRightAfterASlowFsyncIsReplacedWithinAShortSessionTimeout() {
+        start(3, 0);
+        ClientSession writer = clients.connect(2);
+        clients.hangDisks(2_600, 1);
+        writer.send(set(A));
+        stage.pass(2_700);
+        stage.peer(3).pause(FOREVER_MS);
+        stage.pass(7_000);
+        assertThat(leaders()).isEqualTo(2);
+    }
+
     /** New connections among the followers work before their old connections to the leader do. */
     @Test
     void outagesOfTheWholeNetworkCauseNoElection() {

@@ -120,7 +120,7 @@ public final class Participation {
 
     /** Returns how long a new transaction may take to reach this server's disk: the rest of the running fsync, and its own. */
     long logDelayMs() {
-        return (history.atRest() ? 0 : fsync.remainingMs(nowMs())) + fsync.recentMs(nowMs());
+        return (history.atRest() ? 0 : fsync.remainingMs(nowMs())) + fsync.lastMs();
     }
 
     private final class ProbePort implements VoterProbe.Port {

@@ -1,12 +1,12 @@
 package io.paddock.server.replica.context;
 
 /**
- * Estimates how long an fsync of this server's log takes. One slow fsync may be the first of a slow disk, or only a stall or a process pause.
- * So {@link #ms} ignores it, and {@link #recentMs} uses it for a limited time. Owned by the replica thread.
+ * Estimates from this server's last two log fsyncs how long an election takes, assuming that all disks are equally fast. An idle log yields no
+ * new measurement, so slow fsyncs age out: they count for as long as an election would take at their speed. Owned by the replica thread.
  */
 public final class FsyncTime {
-    /** A single slow fsync is forgotten after this multiple of its duration. That is about as long as an election would take at its speed. */
-    private static final int SINGLE_FSYNC_LIFETIME = 4;
+    /** A leader change needs three consecutive fsyncs of epoch files, and one more for the first transaction. */
+    private static final int FSYNCS_PER_ELECTION = 4;
 
     private long busySinceMs;
     private long lastMs;
@@ -33,18 +33,31 @@ public final class FsyncTime {
         return nowMs - busySinceMs;
     }
 
-    public long ms() {
-        return Math.min(lastMs, beforeLastMs);
+    public long lastMs() {
+        return lastMs;
     }
 
-    public long recentMs(long nowMs) {
-        return nowMs - lastEndedMs < SINGLE_FSYNC_LIFETIME * lastMs ? lastMs : ms();
+    /**
+     * Returns the duration of an election that both fsyncs indicate, or 0 if they have aged out.
+     *
+     * @param lastWritableMs when this server last had a working leader. After that, the log is idle however slow its disk is.
+     */
+    public long electionMs(long lastWritableMs) {
+        long electionMs = FSYNCS_PER_ELECTION * Math.min(lastMs, beforeLastMs);
+        return lastWritableMs - lastEndedMs < electionMs ? electionMs : 0;
+    }
+
+    /**
+     * Returns the duration of an election that the last fsync alone indicates. That fsync may be the first of a slow disk, or only a stall or a
+     * process pause. So the result shrinks from the fsync's end on, also without a leader.
+     */
+    public long possibleElectionMs(long nowMs) {
+        return Math.max(0, FSYNCS_PER_ELECTION * lastMs - (nowMs - lastEndedMs));
     }
 
     /** Returns the expected rest of the running fsync. */
     public long remainingMs(long nowMs) {
-        long fsyncMs = recentMs(nowMs);
         // A longer busy time may include the epoch files of an election, so the log's fsync may have just begun.
-        return busyMs(nowMs) < fsyncMs ? fsyncMs - busyMs(nowMs) : fsyncMs;
+        return busyMs(nowMs) < lastMs ? lastMs - busyMs(nowMs) : lastMs;
     }
 }

@@ -30,8 +30,6 @@ public final class FailoverPolicy {
     private static final long REJOIN_MS = 3_000;
     /** Long enough to receive the votes of the other servers that reached {@code syncLimit} at the same time. */
     private static final long FIRST_VOTES_MS = 500;
-    /** A leader change needs three consecutive fsyncs of epoch files, and one more for the first transaction. */
-    private static final int FSYNCS_PER_ELECTION = 4;
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -40,6 +38,9 @@ public final class FailoverPolicy {
     private final FastElection election;
     private final VoterProbe probe;
     private final FsyncTime fsync;
+
+    /** When this server was last known to have a working leader. Initially before all fsyncs. */
+    private long lastWorkingMs = Long.MIN_VALUE / 2;
 
     /** Null unless this server suspects its leader. */
     private LeaderContact suspicion;
@@ -77,6 +78,9 @@ public final class FailoverPolicy {
 
     /** Returns the next role if this server should leave its leader now; otherwise null. */
     public Looking onTick(EnsembleRole role, long nowMs) {
+        if (role.serves()) {
+            lastWorkingMs = nowMs - (role instanceof InSync learner ? learner.silentMs() : role.cutOffMs());
+        }
         if (role instanceof InSync learner) {
             String reason = reasonToLeave(learner, nowMs);
             return reason == null
@@ -143,16 +147,15 @@ public final class FailoverPolicy {
             probe.begin(nowMs - silentMs);
         }
         // A needless election on slow disks is expensive, so one slow fsync is enough to make this server wait.
-        long costMs = FSYNCS_PER_ELECTION * fsync.recentMs(nowMs);
+        long costMs = Math.max(electionMs(), fsync.possibleElectionMs(nowMs));
         // A server votes only when its disk is idle.
         boolean isReady = self.voter() && self.history().atRest() && silentMs >= costMs;
         suspicion = isReady ? LeaderContact.READY_TO_LEAVE : LeaderContact.SILENT;
         probe.sendProbes(nowMs);
     }
 
-    /** Returns the estimated duration of an election, assuming that all disks are as fast as this server's. */
     private long electionMs() {
-        return FSYNCS_PER_ELECTION * fsync.ms();
+        return fsync.electionMs(lastWorkingMs);
     }
 
     /**
