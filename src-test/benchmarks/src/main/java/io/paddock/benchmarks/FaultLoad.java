@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -31,6 +32,8 @@ final class FaultLoad implements AutoCloseable {
     private static final int QUICK_ROUNDS = 6;
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
     private static final byte[] DATA = new byte[100];
+    private static final int BULK_WRITERS = 4;
+    private static final int BULK_SESSION_SECONDS = 40;
 
     /** What an idle client notices depends on the age of its last ping. The groups spread the pings over their interval. */
     private static final int IDLE_GROUPS = 4;
@@ -43,6 +46,11 @@ final class FaultLoad implements AutoCloseable {
     /** Accessed only by the row's thread. */
     private final List<FaultClient> idle = new ArrayList<>();
 
+    /** They only create load, so the counts omit them. */
+    private final List<FaultClient> bulkWriters = new ArrayList<>();
+
+    private boolean bulkWritesStopped;
+    private long bulkBytesWritten;
     private boolean closed;
     private long startNanos;
     private double lockSeconds = Measure.NEVER;
@@ -117,6 +125,43 @@ final class FaultLoad implements AutoCloseable {
         }
     }
 
+    /** Starts writers that take turns among these servers, and together keep this many writes in flight. */
+    void startBulkWrites(List<BenchedServer> at, int writesInFlight, int writeBytes) {
+        byte[] data = new byte[writeBytes];
+        new Random(0).nextBytes(data); // Incompressible.
+        for (int i = 0; i < Math.min(BULK_WRITERS, writesInFlight); i++) {
+            FaultClient writer = new FaultClient(at.get(i % at.size()), servers, BULK_SESSION_SECONDS);
+            writer.connect();
+            bulkWriters.add(writer);
+        }
+        // A write that is queued before another writer's session exists would delay that session.
+        Waiting.until(ROUND, () -> bulkWriters.stream().allMatch(FaultClient::isConnected));
+        for (int i = 0; i < writesInFlight; i++) {
+            sendBulkWrite(bulkWriters.get(i % BULK_WRITERS), data);
+        }
+    }
+
+    private void sendBulkWrite(FaultClient writer, byte[] data) {
+        StatCallback callback = (rc, path, context, stat) -> onBulkResult(writer, data, Code.get(rc));
+        writer.session().setData(ObservedClient.PATH, data, -1, callback, null);
+    }
+
+    private synchronized void onBulkResult(FaultClient writer, byte[] data, Code code) {
+        if (code == Code.OK) {
+            bulkBytesWritten += data.length;
+            writeGap.end();
+        }
+        if (!bulkWritesStopped) {
+            after(code == Code.OK ? Duration.ZERO : RETRY_DELAY, () -> sendBulkWrite(writer, data));
+        }
+    }
+
+    /** Returns the bytes that were written successfully. */
+    synchronized long stopBulkWrites() {
+        bulkWritesStopped = true;
+        return bulkBytesWritten;
+    }
+
     /** Forgets everything that has ended before. */
     synchronized void startMeasuring() {
         startNanos = System.nanoTime();
@@ -160,6 +205,7 @@ final class FaultLoad implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         allClients().forEach(FaultClient::close);
+        bulkWriters.forEach(FaultClient::close);
     }
 
     private static final class LongestWait {

@@ -2,13 +2,14 @@ package io.paddock.benchmarks;
 
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.CPU_BOUND;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.FIVE_VOTERS;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.HOLDER_AT_FOLLOWER;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.IMAGE_LIMITS;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.IN_MANUAL;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.ISOLATES;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.LOCAL_SESSIONS;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.LONG;
-import static io.paddock.benchmarks.faultreport.Scenario.Trait.PAUSES_LEADER;
 import static io.paddock.benchmarks.faultreport.Scenario.Trait.PROXIES;
-import static io.paddock.benchmarks.faultreport.Scenario.Trait.RAISES_LATENCY;
+import static io.paddock.benchmarks.faultreport.Scenario.Trait.SHORT_DROPS;
 
 import io.paddock.benchmarks.faultreport.Scenario;
 import io.paddock.benchmarks.faultreport.Scenario.Trait;
@@ -42,23 +43,16 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
             row("leader-killed", "Leader killed", NOTHING, KILL_LEADER, CPU_BOUND, IN_MANUAL),
             row("leader-stopped", "Leader stopped with SIGTERM", NOTHING, e -> e.signal(e.leader(), "TERM"), CPU_BOUND),
             row("leader-hung", "Leader hangs", NOTHING, HANG_LEADER, LONG, IN_MANUAL),
-            row("pause-1.5s", "Leader pauses for 1.5 s", NOTHING, pauseLeader(1500), PAUSES_LEADER),
-            row("pause-3s", "Leader pauses for 3 s", NOTHING, pauseLeader(3000), PAUSES_LEADER),
-            row("pause-8s", "Leader pauses for 8 s", NOTHING, pauseLeader(8000), PAUSES_LEADER),
-            row(
-                    "pause-five-voters",
-                    "Five voters; leader pauses for 5 s",
-                    NOTHING,
-                    pauseLeader(5000),
-                    PAUSES_LEADER,
-                    FIVE_VOTERS),
+            row("pause-1.5s", "Leader pauses for 1.5 s", NOTHING, pauseLeader(1500)),
+            row("pause-3s", "Leader pauses for 3 s", NOTHING, pauseLeader(3000)),
+            row("pause-8s", "Leader pauses for 8 s", NOTHING, pauseLeader(8000)),
+            row("pause-five-voters", "Five voters; leader pauses for 5 s", NOTHING, pauseLeader(5000), FIVE_VOTERS),
             row(
                     "pause-no-new-connections",
                     "SYNs dropped; leader pauses for 1.6 s",
                     FaultedEnsemble::dropNewConnections,
                     pauseLeader(1600),
-                    ISOLATES,
-                    PAUSES_LEADER),
+                    ISOLATES),
             row(
                     "one-down-leader-5s",
                     "One server down; leader pauses for 5 s",
@@ -105,7 +99,6 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     NOTHING,
                     7,
                     e -> e.pause(e.findLeader(), 1600),
-                    PAUSES_LEADER,
                     LONG,
                     IN_MANUAL),
             recurring(
@@ -115,7 +108,6 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     12,
                     pauseLeader(1600),
                     ISOLATES,
-                    PAUSES_LEADER,
                     LONG),
             recurring(
                     "recurring-drops",
@@ -123,6 +115,7 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     NOTHING,
                     12,
                     dropNetwork(2000),
+                    SHORT_DROPS,
                     ISOLATES,
                     LONG),
             recurring(
@@ -131,16 +124,47 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     NOTHING,
                     12,
                     dropNetwork(2000),
+                    SHORT_DROPS,
                     FIVE_VOTERS,
                     ISOLATES,
                     LONG),
             row("network-drop", "Network drops for 5 s", NOTHING, dropNetwork(5000), ISOLATES, IN_MANUAL),
             row(
+                    "full-drop",
+                    "Network drops for 4.5 s, also for the clients",
+                    NOTHING,
+                    e -> e.dropAllPackets(4500),
+                    ISOLATES),
+            row(
+                    "busy-link",
+                    "Writers saturate links of 1 MB/s for 20 s",
+                    NOTHING,
+                    saturateLinks(1_000_000, 32, 100_000),
+                    LONG),
+            row(
+                    "busy-link-five-voters",
+                    "Five voters; writers saturate links of 1 MB/s for 20 s",
+                    NOTHING,
+                    saturateLinks(1_000_000, 32, 100_000),
+                    FIVE_VOTERS,
+                    LONG),
+            row(
+                    "busy-link-slow",
+                    "Writers saturate links of 250 KB/s for 20 s",
+                    NOTHING,
+                    saturateLinks(250_000, 4, 200_000),
+                    LONG),
+            row(
+                    "busy-link-large-writes",
+                    "Writes of 800 KB saturate links of 1 MB/s for 20 s",
+                    NOTHING,
+                    saturateLinks(1_000_000, 1, 800_000),
+                    LONG),
+            row(
                     "network-delay",
                     "Delay of 600 ms each way for 20 s",
                     NOTHING,
                     e -> e.delayPackets(600, 20_000),
-                    RAISES_LATENCY,
                     PROXIES,
                     LONG),
             row(
@@ -164,23 +188,27 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
                     e -> e.dropPacketsTo(e.leader()),
                     ISOLATES,
                     LONG),
+            row("follower-cut-off", "Follower cut off for 5 s", NOTHING, cutOffFollower(5000), ISOLATES),
             row(
-                    "follower-cut-off",
-                    "Follower cut off for 5 s",
+                    "local-sessions",
+                    "Local sessions; follower cut off for 5 s",
                     NOTHING,
-                    e -> {
-                        e.dropPacketsFrom(e.follower());
-                        e.dropPacketsTo(e.follower());
-                        e.healAfter(5000);
-                    },
+                    cutOffFollower(5000),
+                    LOCAL_SESSIONS,
                     ISOLATES),
+            row(
+                    "holder-with-follower",
+                    "Follower killed together with the lock's holder",
+                    NOTHING,
+                    KILL_FOLLOWER,
+                    HOLDER_AT_FOLLOWER),
             row(
                     "follower-without-leader",
                     "One follower cannot reach the leader",
                     NOTHING,
                     e -> e.dropPacketsBetween(e.follower(), e.leader()),
                     ISOLATES),
-            slowDisks("fsync-pause", "Fsyncs of 1 s; leader pauses for 1.6 s", 1000, pauseLeader(1600), PAUSES_LEADER),
+            slowDisks("fsync-pause", "Fsyncs of 1 s; leader pauses for 1.6 s", 1000, pauseLeader(1600)),
             slowDisks(
                     "fsync-follower-killed", "Fsyncs of 1.8 s; follower killed", 1800, KILL_FOLLOWER, LONG, IN_MANUAL),
             slowDisks("fsync-leader-killed", "Fsyncs of 2.6 s; leader killed", 2600, KILL_LEADER, LONG),
@@ -239,6 +267,18 @@ record FaultRow(Scenario scenario, Action before, Action fault) {
 
     private static Action pauseFollower(long millis) {
         return e -> e.pause(e.follower(), millis);
+    }
+
+    private static Action cutOffFollower(long millis) {
+        return e -> {
+            e.dropPacketsFrom(e.follower());
+            e.dropPacketsTo(e.follower());
+            e.healAfter(millis);
+        };
+    }
+
+    private static Action saturateLinks(int bytesPerSecond, int writesInFlight, int writeBytes) {
+        return e -> e.saturateLinks(bytesPerSecond, writesInFlight, writeBytes, 20_000);
     }
 
     private static Action dropNetwork(long millis) {

@@ -28,6 +28,11 @@ final class FaultedEnsemble implements AutoCloseable {
     private static final Duration FOREVER = Duration.ofDays(1);
     private static final int CREATE_ATTEMPTS = 10;
 
+    /** A ZooKeeper follower reports its active sessions once per second. */
+    private static final Duration FOLLOWER_REPORT = Duration.ofMillis(1200);
+
+    private static final int SATURATED_PERCENT = 50;
+
     private final FaultRow row;
     private final NamespaceNetwork network;
     private final BenchedEnsemble ensemble;
@@ -49,6 +54,10 @@ final class FaultedEnsemble implements AutoCloseable {
         if (row.scenario().has(Trait.IMAGE_LIMITS)) {
             ensemble.config("initLimit", "5");
             ensemble.config("syncLimit", "2");
+        }
+        if (row.scenario().has(Trait.LOCAL_SESSIONS)) {
+            ensemble.config("localSessionsEnabled", "true");
+            ensemble.config("localSessionsUpgradingEnabled", "true");
         }
         for (BenchedServer server : ensemble.members()) {
             server.environment("JMXDISABLE", "true");
@@ -84,8 +93,12 @@ final class FaultedEnsemble implements AutoCloseable {
     /** Takes the lock, starts the load, and applies the part of the row that precedes the measurement. */
     void prepare() throws IOException, InterruptedException, KeeperException {
         findLeader();
+        boolean atFollower = row.scenario().has(Trait.HOLDER_AT_FOLLOWER);
         lockHolder = ObservedSession.openZooKeeper(
-                leader, ensemble.members(), 1000 * row.scenario().lockSessionSeconds(), connected -> {});
+                atFollower ? follower() : leader,
+                atFollower ? List.of(follower()) : ensemble.members(),
+                1000 * row.scenario().lockSessionSeconds(),
+                connected -> {});
         create(lockHolder, FaultLoad.LOCK, CreateMode.EPHEMERAL);
         long connectedNanos = System.nanoTime();
         load.connect();
@@ -117,10 +130,18 @@ final class FaultedEnsemble implements AutoCloseable {
     Map<Measure, Double> measure() throws IOException, InterruptedException, KeeperException {
         findLeader();
         long firstEpoch = epoch();
-        if (lockHolder.zk().exists(FaultLoad.LOCK, false) == null) { // The request also renews the session.
-            throw new IOException("The lock was lost before the fault");
+        if (row.scenario().has(Trait.HOLDER_AT_FOLLOWER)) {
+            // The holder is active until its end. Otherwise the result would depend on the age of its last reported
+            // ping.
+            long endNanos = System.nanoTime() + FOLLOWER_REPORT.toNanos();
+            while (endNanos - System.nanoTime() > 0) {
+                Waiting.sleep(FOLLOWER_REPORT.dividedBy(10));
+                renewLock();
+            }
+        } else {
+            renewLock();
+            lockHolder.abandon();
         }
-        lockHolder.abandon();
         CpuTime cpu = CpuTime.now();
         load.startMeasuring();
         deadlineNanos = System.nanoTime() + ROW_LIMIT.toNanos();
@@ -133,6 +154,12 @@ final class FaultedEnsemble implements AutoCloseable {
         results.put(Measure.ELECTIONS, (double) (epoch() - firstEpoch));
         results.put(Measure.CPU, cpu.busyPercentSince());
         return results;
+    }
+
+    private void renewLock() throws IOException, InterruptedException, KeeperException {
+        if (lockHolder.zk().exists(FaultLoad.LOCK, false) == null) {
+            throw new IOException("The lock was lost before the fault");
+        }
     }
 
     private Duration timeLeft() {
@@ -215,6 +242,25 @@ final class FaultedEnsemble implements AutoCloseable {
         network.dropPackets(percent);
         load.probe();
         healAfter(millis);
+    }
+
+    void dropAllPackets(long millis) throws IOException {
+        network.dropAllPackets();
+        load.probe();
+        healAfter(millis);
+    }
+
+    /** Writers at the leader and at a follower fill the links in both directions. A product cannot pass by starving them. */
+    void saturateLinks(int bytesPerSecond, int writesInFlight, int writeBytes, long millis) throws IOException {
+        network.limitBandwidth(bytesPerSecond);
+        load.startBulkWrites(List.of(leader, follower()), writesInFlight, writeBytes);
+        load.probe();
+        Waiting.sleep(Duration.ofMillis(millis));
+        long percent = 100 * load.stopBulkWrites() / (bytesPerSecond * millis / 1000);
+        network.heal();
+        if (percent < SATURATED_PERCENT) {
+            throw new IOException("The writers used only " + percent + " % of the link's bandwidth");
+        }
     }
 
     void dropNewConnections() throws IOException {

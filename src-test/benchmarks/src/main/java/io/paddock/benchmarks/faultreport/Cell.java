@@ -1,5 +1,6 @@
 package io.paddock.benchmarks.faultreport;
 
+import io.paddock.benchmarks.faultreport.Scenario.Trait;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,14 +53,28 @@ record Cell(Scenario row, Measure measure, List<RunResult> zooKeeperRuns, List<R
         return loss() > measure.smallLoss();
     }
 
-    /** Nothing explains an endless wait. */
+    /** Nothing explains an endless wait or a broken requirement. */
     Optional<Guarantee> explanation() {
+        if (breaksRequirement()) {
+            return Optional.empty();
+        }
         return Stream.of(Guarantee.values())
                 .filter(guarantee -> loss() < Measure.NEVER && loss() <= guarantee.price(this) + measure.smallLoss())
                 .findFirst();
     }
 
     boolean isUnexplainedLoss() {
-        return mark() == Mark.WORSE && isMaterial() && explanation().isEmpty();
+        return breaksRequirement()
+                || (mark() == Mark.WORSE && isMaterial() && explanation().isEmpty());
+    }
+
+    /** Paddock must not lose more sessions than ZooKeeper, and a short drop must disconnect no client. Both hold whatever the mark is. */
+    private boolean breaksRequirement() {
+        return switch (measure) {
+            case EXPIRED, LOST -> loss() > 0;
+            case BUSY_DISCONNECTED, IDLE_DISCONNECTED ->
+                row.has(Trait.SHORT_DROPS) && paddock().worst() > 0;
+            case WRITE_GAP, WRITER_WAIT, READER_WAIT, LOCK, ELECTIONS, CPU -> false;
+        };
     }
 }

@@ -26,7 +26,7 @@ enum Guarantee {
     double price(Cell cell) {
         return switch (this) {
             case G5 -> priceOfMarkers(cell);
-            case G6 -> Math.max(cell.row().has(Trait.ISOLATES) ? priceOfMuting(cell) : 0, priceOfPause(cell));
+            case G6 -> cell.row().has(Trait.ISOLATES) ? priceOfMuting(cell) : 0;
             case L6 -> cell.measure() == Measure.LOCK ? priceOfOutages(cell) : 0;
         };
     }
@@ -37,34 +37,17 @@ enum Guarantee {
         return isRequest && reconnected ? 2 * cell.row().fsyncMs() / 1000.0 : 0;
     }
 
-    /**
-     * An idle client's last confirmed ping can be almost half a short session old when the pause begins, so even a short pause can reach the
-     * connection's deadline. The limit is a third of the idle clients with short sessions at three servers.
-     */
-    private static double priceOfPause(Cell cell) {
-        boolean confirmationsPause =
-                cell.row().has(Trait.PAUSES_LEADER) || cell.row().has(Trait.RAISES_LATENCY);
-        return confirmationsPause && cell.measure() == Measure.IDLE_DISCONNECTED ? 4 : 0;
-    }
-
     /** ZooKeeper's figures give the length of the fault, so a slow recovery of Paddock cannot raise these limits. */
     private static double priceOfMuting(Cell cell) {
         double cutOffSeconds =
                 Series.of(Measure.WRITER_WAIT, cell.zooKeeperRuns()).median();
-        double noQuorumSeconds =
-                Series.of(Measure.WRITE_GAP, cell.zooKeeperRuns()).median();
         int timeout = Scenario.SHORT_SESSION_SECONDS;
-        int voters = cell.row().voters();
         // ZooKeeper's library sleeps for 1 s after all servers have refused it.
         int retrySeconds = paddock(cell, Measure.BUSY_DISCONNECTED).median() > 0 ? 1 : 0;
         double limit = switch (cell.measure()) {
             case READER_WAIT, WRITER_WAIT -> cutOffSeconds + retrySeconds;
             case BUSY_DISCONNECTED, IDLE_DISCONNECTED -> cutOffSeconds > timeout / 3.0 ? Double.MAX_VALUE : 0;
-            // A library gives up a session that no server accepts in time. Each server starts with 3 short
-            // sessions of ZooKeeper's library and 2 of Curator.
-            case EXPIRED -> noQuorumSeconds > timeout ? 3 * voters : 0;
-            case LOST -> noQuorumSeconds > timeout ? 2 * voters : 0;
-            case WRITE_GAP, LOCK, ELECTIONS, CPU -> 0;
+            case WRITE_GAP, LOCK, EXPIRED, LOST, ELECTIONS, CPU -> 0;
         };
         return Math.max(0, limit - cell.zooKeeper().median());
     }

@@ -20,10 +20,12 @@ public record Scenario(String name, String title, int fsyncMs, int periodSeconds
         PROXIES,
         /** A running server is cut off from the leader or from a quorum, and no election can help it. */
         ISOLATES,
-        /** The leader pauses. When it resumes, it cannot tell at first whether it is cut off. */
-        PAUSES_LEADER,
-        /** The latency between the servers rises at once, so that confirmations stop for a moment. */
-        RAISES_LATENCY,
+        /** The network drops so briefly that no client may be disconnected. */
+        SHORT_DROPS,
+        /** A session is local until it creates an ephemeral znode. */
+        LOCAL_SESSIONS,
+        /** The lock's holder can reach only one follower, so it dies when that follower is killed. */
+        HOLDER_AT_FOLLOWER,
         /** At least one product needs much more than a session timeout to finish the row. */
         LONG,
         /** The outage is so short that its length depends mostly on free CPU time. */

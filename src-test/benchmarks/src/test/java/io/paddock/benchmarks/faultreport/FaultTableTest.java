@@ -68,10 +68,9 @@ class FaultTableTest {
             5   | READER_WAIT       | 0  | 6.1   | unexplained
             5   | WRITER_WAIT       | 5  | 7     | unexplained
             5   | LOST              | 0  | 1     | unexplained
-            8   | LOST              | 0  | 6     | G6
-            8   | LOST              | 0  | 7     | unexplained
-            8   | EXPIRED           | 0  | 9     | G6
-            8   | EXPIRED           | 0  | 10    | unexplained
+            8   | LOST              | 0  | 1     | unexplained
+            8   | EXPIRED           | 0  | 1     | unexplained
+            8   | EXPIRED           | 3  | 4     | unexplained
             5   | LOCK              | 11 | 18    | L6
             5   | LOCK              | 11 | 18.1  | unexplained
             5   | LOCK              | 11 | never | unexplained
@@ -85,29 +84,48 @@ class FaultTableTest {
         assertOneLoss(CUT_OFF, reason);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "PAUSES_LEADER, 4, G6",
-        "PAUSES_LEADER, 5, unexplained",
-        "RAISES_LATENCY, 4, G6",
-        "RAISES_LATENCY, 5, unexplained"
-    })
-    void aPauseExplainsTheShortIdleSessionsOfOneServer(Trait cause, String disconnected, String reason)
-            throws IOException {
-        Scenario pause = new Scenario("pause", "Pause", 0, 0, Set.of(cause));
-        plant(pause, Measure.IDLE_DISCONNECTED, "0", disconnected);
+    @Test
+    void aShortPauseExplainsNoIdleDisconnect() throws IOException {
+        plant(CUT_OFF, Measure.WRITER_WAIT, "1.6", "1.6");
+        plant(CUT_OFF, Measure.IDLE_DISCONNECTED, "0", "1");
 
-        assertOneLoss(pause, reason);
+        assertOneLoss(CUT_OFF, "unexplained");
     }
 
     @ParameterizedTest
-    @CsvSource({"4, G6", "5, unexplained"})
-    void aShortPauseExplainsAsManyIfNoSuccessorIsPossible(String disconnected, String reason) throws IOException {
-        Scenario pause = new Scenario("pause", "Pause", 0, 0, Set.of(Trait.PAUSES_LEADER, Trait.ISOLATES));
-        plant(pause, Measure.WRITER_WAIT, "1.6", "1.6");
-        plant(pause, Measure.IDLE_DISCONNECTED, "0", disconnected);
+    @CsvSource(delimiter = '|', textBlock = """
+            EXPIRED | 0 4 6 | 3 5 5 | 1 | 4 (0-6) / 5 (3-5) equal
+            LOST    | 0 4 6 | 3 5 5 | 1 | 4 (0-6) / 5 (3-5) equal
+            LOST    | 0 4 6 | 3 4 7 | 0 | 4 (0-6) / 4 (3-7) equal
+            """)
+    void losingMoreSessionsThanZooKeeperFailsEvenInAnEqualCell(
+            Measure measure, String zooKeeper, String paddock, int exitCode, String cell) throws IOException {
+        plant(CUT_OFF, Measure.WRITE_GAP, "8 8 8", "8 8 8");
+        plant(CUT_OFF, measure, zooKeeper, paddock);
 
-        assertOneLoss(pause, reason);
+        FaultTable table = table(CUT_OFF);
+        assertThat(table.internals()).contains("| " + cell + " |");
+        assertThat(table.exitCode()).isEqualTo(exitCode);
+        assertThat(table.verdict()).contains("losses: " + exitCode + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            IDLE_DISCONNECTED | 0 0 0 | 9 9 9 | 1 | 0 / 9 **worse** (unexplained)
+            IDLE_DISCONNECTED | 0 0 0 | 0 0 1 | 1 | 0 / 0 (0-1) equal
+            BUSY_DISCONNECTED | 0 0 0 | 0 0 1 | 1 | 0 / 0 (0-1) equal
+            BUSY_DISCONNECTED | 2 2 2 | 1 1 1 | 1 | 2 / 1 better
+            BUSY_DISCONNECTED | 2 2 2 | 0 0 0 | 0 | 2 / 0 better
+            """)
+    void aShortDropMustDisconnectNoClientInAnyRun(
+            Measure measure, String zooKeeper, String paddock, int exitCode, String cell) throws IOException {
+        Scenario drops = new Scenario("drops", "Drops", 0, 12, Set.of(Trait.ISOLATES, Trait.SHORT_DROPS));
+        plant(drops, Measure.WRITER_WAIT, "3.4 3.4 3.4", "3.4 3.4 3.4");
+        plant(drops, measure, zooKeeper, paddock);
+
+        FaultTable table = table(drops);
+        assertThat(table.internals()).contains("| " + cell + " |");
+        assertThat(table.exitCode()).isEqualTo(exitCode);
     }
 
     @ParameterizedTest

@@ -38,6 +38,8 @@ public final class NamespaceNetwork implements FragileNetwork {
     private final List<Server> servers = new ArrayList<>();
     private final List<Silence> silences = new ArrayList<>();
     private boolean dropping;
+    private boolean droppingAtClients;
+    private boolean limited;
 
     public NamespaceNetwork(int size) throws IOException {
         run("ip", "link", "set", "lo", "up");
@@ -121,11 +123,47 @@ public final class NamespaceNetwork implements FragileNetwork {
         drop("tcp flags & (syn | ack) == syn");
     }
 
+    /** Drops all packets between the servers, and between them and their clients. Needs {@code nft}. */
+    public void dropAllPackets() throws IOException {
+        dropping = true;
+        droppingAtClients = true;
+        nftOnAllServers(dropRule("iifname { peers, clients }"));
+        run("nft", dropRule("iifname clients" + number));
+    }
+
+    /**
+     * Limits what each server can send to each other server. Like a router, each link queues at most 100 ms, so the rest of a backlog waits at its
+     * sender and does not delay other connections. Needs {@code tc}.
+     */
+    public void limitBandwidth(int bytesPerSecond) throws IOException {
+        limited = true;
+        StringBuilder batch = new StringBuilder("qdisc add dev peers root handle 1: htb\n");
+        for (Server to : servers) {
+            batch.append("""
+                    class add dev peers parent 1: classid 1:%1$d htb rate %2$dbps
+                    qdisc add dev peers parent 1:%1$d tbf rate %2$dbps burst 5kb latency 100ms
+                    filter add dev peers parent 1: protocol ip u32 match ip dst %3$s flowid 1:%1$d
+                    """.formatted(to.sid(), bytesPerSecond, peerHost(to.sid())));
+        }
+        for (Server from : servers) {
+            runWithInput(batch.toString(), from.inside("tc", "-batch", "-"));
+        }
+    }
+
     /** The receiver drops, because a drop at the sender would be reported to its TCP. ARP still works. */
     private void drop(String match) throws IOException {
         dropping = true;
-        nftOnAllServers("add table ip faults; add chain ip faults incoming { type filter hook input priority 0; };"
-                + " add rule ip faults incoming iifname peers " + match + " drop");
+        nftOnAllServers(dropRule("iifname peers " + match));
+    }
+
+    private String dropRule(String match) {
+        return "add table %1$s; add chain %1$s incoming { type filter hook input priority 0; }; add rule %1$s incoming %2$s drop"
+                .formatted(table(), match);
+    }
+
+    /** The clients of all networks share a namespace, so each network has its own table. */
+    private String table() {
+        return "ip faults" + number;
     }
 
     private void nftOnAllServers(String commands) throws IOException {
@@ -137,8 +175,18 @@ public final class NamespaceNetwork implements FragileNetwork {
     @Override
     public void heal() throws IOException {
         if (dropping) {
-            nftOnAllServers("flush table ip faults");
+            nftOnAllServers("flush table " + table());
             dropping = false;
+        }
+        if (droppingAtClients) {
+            run("nft", "flush table " + table());
+            droppingAtClients = false;
+        }
+        if (limited) {
+            for (Server server : servers) {
+                run(server.inside("tc", "qdisc", "del", "dev", "peers", "root"));
+            }
+            limited = false;
         }
         for (Silence silence : silences) {
             run(silence.from().inside("ip", "neigh", "del", peerHost(silence.to()), "dev", "peers"));
@@ -152,7 +200,14 @@ public final class NamespaceNetwork implements FragileNetwork {
     }
 
     private static void run(String... command) throws IOException {
+        runWithInput("", command);
+    }
+
+    private static void runWithInput(String input, String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (var writer = process.outputWriter(StandardCharsets.UTF_8)) {
+            writer.write(input);
+        }
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int code = process.onExit().join().exitValue();
         if (code != 0) {
