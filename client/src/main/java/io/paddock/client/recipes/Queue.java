@@ -15,9 +15,6 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Stat;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * before, its claim goes with its session and the item comes to somebody else. So each item is done at least once. A put
  * never adds its item twice.
  *
- * <p>Meant for hundreds of items that wait, not for millions: a service of this kind is no message broker.
+ * <p>Every waiting item takes memory on all servers, so the queue is no message broker. Reuse the object: it remembers the oldest items.
  *
  * <p>Usable by any thread.
  */
@@ -35,18 +32,20 @@ public final class Queue {
     /** The view for steps. */
     private final Client client;
 
-    /** Concurrent takes and puts each list the whole backlog. */
+    /** Concurrent takes and puts may each list the items. */
     private final RequestWindow window;
 
     private final String items;
     private final String claims;
     private final String takers;
 
-    /**
-     * The items of the last listing that are not done, oldest first; empty if other takers were active. New items join at the end, so the
-     * first name is the oldest item as long as that item exists. Guarded by this.
-     */
-    private Deque<String> known = new ArrayDeque<>();
+    private final QueueBacklog backlog;
+
+    /** Whether the last listing showed no claims and no other tickets. The oldest item is then probably free. Guarded by this. */
+    private boolean exclusive;
+
+    /** The read that followed the last claim, or null. Guarded by this. */
+    private QueueTaker.ReadAhead readAhead;
 
     /** Whether the last listing showed other takers' tickets. The next take then creates its ticket at once. Guarded by this. */
     private boolean contended;
@@ -61,6 +60,7 @@ public final class Queue {
         this.items = Znodes.join(path, "items");
         this.claims = Znodes.join(path, "claims");
         this.takers = Znodes.join(path, "takers");
+        this.backlog = new QueueBacklog(this, this.client);
     }
 
     /**
@@ -167,8 +167,12 @@ public final class Queue {
         return Znodes.join(claims, name);
     }
 
-    synchronized void remember(List<String> oldestFirst, boolean otherTakers) {
-        known = new ArrayDeque<>(oldestFirst);
+    QueueBacklog backlog() {
+        return backlog;
+    }
+
+    synchronized void noteListing(boolean claimed, boolean otherTakers) {
+        exclusive = !claimed && !otherTakers;
         contended = otherTakers;
         collided &= otherTakers;
     }
@@ -181,22 +185,20 @@ public final class Queue {
         return collided;
     }
 
-    /** Returns null if no item is known. */
-    synchronized String oldestKnown() {
-        return known.peek();
+    /** Returns the oldest known item other than {@code except}. Returns null if there is none, or if other takers are active. */
+    synchronized String likelyNext(String except) {
+        return exclusive ? backlog.oldest(except) : null;
     }
 
-    /** Returns null if no other item is known. */
-    synchronized String oldestKnownExcept(String name) {
-        return known.stream().filter(other -> !other.equals(name)).findFirst().orElse(null);
+    /** Stores a read, or null, and returns the previous one. */
+    synchronized QueueTaker.ReadAhead swapReadAhead(QueueTaker.ReadAhead next) {
+        QueueTaker.ReadAhead previous = readAhead;
+        readAhead = next;
+        return previous;
     }
 
     synchronized boolean isContended() {
         return contended;
-    }
-
-    synchronized void forget(String name) {
-        known.remove(name);
     }
 
     /**
@@ -239,13 +241,13 @@ public final class Queue {
         CompletableFuture<Void> remove() {
             Transaction transaction = new Transaction();
             addDeletes(transaction);
-            forget(name); // At once, because the caller may take the next item without waiting.
+            backlog.forget(name); // At once, because the caller may take the next item without waiting.
             return client.commit(transaction)
                     .handle((result, failure) -> {
                         if (failure == null) {
                             return CompletableFuture.<Void>completedFuture(null);
                         }
-                        remember(List.of(), false); // The item may still exist.
+                        backlog.clear(); // The item may still exist.
                         return Retry.isLoss(failure)
                                 ? settle(failure)
                                 : CompletableFuture.<Void>failedFuture(Retry.cause(failure));

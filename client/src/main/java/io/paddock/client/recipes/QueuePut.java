@@ -1,11 +1,11 @@
 package io.paddock.client.recipes;
 
-import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.Created;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.SessionInfo;
+import io.paddock.client.compound.ChildReads;
 import io.paddock.client.compound.Paths;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;
@@ -14,6 +14,7 @@ import io.paddock.client.recipes.support.Sequence;
 import io.paddock.client.recipes.support.Znodes;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -89,8 +90,8 @@ final class QueuePut {
     private void search(long zxidBefore, Throwable lost) {
         result.after(
                 Retry.read(client, () -> Znodes.synced(client, items, this::listItems)),
-                children -> {
-                    if (children.names().stream().anyMatch(name -> name.startsWith(prefix))) {
+                names -> {
+                    if (names.stream().anyMatch(name -> name.startsWith(prefix))) {
                         result.complete(null);
                     } else {
                         repeatIfUnchanged(items, zxidBefore, lost);
@@ -99,9 +100,12 @@ final class QueuePut {
                 failure -> result.completeExceptionally(Retry.unsettled(lost, failure)));
     }
 
-    private CompletableFuture<Children> listItems() {
-        return window.sendEstimated(
-                () -> Znodes.children(client, items), children -> RequestWindow.bytesOfNames(children.names()));
+    /** The number of items is unknown, so each page gets the whole window. */
+    private CompletableFuture<List<String>> listItems() {
+        return ChildReads.names(client, window, items, Integer.MAX_VALUE)
+                .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
+                        ? CompletableFuture.completedFuture(List.of())
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /**

@@ -6,30 +6,23 @@ import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.client.Part;
-import io.paddock.client.ReadBatch;
-import io.paddock.client.ReadBatchResult;
-import io.paddock.client.RefusedException;
+import io.paddock.client.SessionState;
 import io.paddock.client.Transaction;
 import io.paddock.client.TransactionRefusedException;
-import io.paddock.client.compound.RequestWindow;
+import io.paddock.client.TransactionResult;
 import io.paddock.client.compound.Retry;
 import io.paddock.client.compound.Timers;
 import io.paddock.client.recipes.support.RecipeFuture;
-import io.paddock.client.recipes.support.Sequence;
 import io.paddock.client.recipes.support.Wakeup;
 import io.paddock.client.recipes.support.Znodes;
 import io.paddock.common.ErrorCode;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /**
  * Executes one call of {@link Queue#take} or {@link Queue.Item#doneAndTake}. Such a call is a <i>taker</i>. A taker <i>claims</i> an item
@@ -53,6 +46,9 @@ import java.util.function.ToLongFunction;
  *       free item regardless of its rank. A taker also ignores its rank when the preceding ticket is deleted, so a dead taker does not
  *       block the takers after it.
  * </ol>
+ *
+ * <p>A taker without rivals sends the read of the next item right after its claim. The next taker then needs only one round trip. That read
+ * may be stale, which is harmless, because the claim transaction checks the item's version.
  *
  * <p>The steps run one after another, each started by the previous one. Any thread may cancel the result.
  */
@@ -85,6 +81,12 @@ final class QueueTaker {
     /** Completing this future wakes the taker from its current wait. Null before the first wait. */
     private volatile CompletableFuture<Trigger> waiting;
 
+    /** Whether the claim in flight relies on a {@link ReadAhead}. If such a claim fails, no other taker need be alive. */
+    private volatile boolean usesReadAhead;
+
+    /** The result of {@link QueueBacklog#readIfFree}, requested before a taker needs it. */
+    record ReadAhead(String name, long session, CompletableFuture<NodeData> item) {}
+
     /** Why the taker reads the queue. */
     private enum Trigger {
         OWN_STEP,
@@ -112,7 +114,7 @@ final class QueueTaker {
     static CompletableFuture<Queue.Item> takeAfter(Queue.Item previous, Queue queue, Client client) {
         QueueTaker taker = new QueueTaker(queue, client, () -> {});
         taker.session = previous.session();
-        String next = queue.oldestKnownExcept(previous.name());
+        String next = queue.likelyNext(previous.name());
         if (next == null) {
             taker.startAfter(previous);
         } else {
@@ -141,7 +143,7 @@ final class QueueTaker {
 
     private void start() {
         taken.whenComplete((item, failure) -> cleanUp());
-        String oldest = queue.oldestKnown();
+        String oldest = queue.likelyNext(null);
         if (oldest != null) {
             then(readIfFree(oldest), item -> {
                 if (item == null) {
@@ -161,26 +163,36 @@ final class QueueTaker {
         then(previous.remove(), done -> start());
     }
 
-    /**
-     * Reads an item whose name is known from an earlier listing, so that a single consumer need not list the whole backlog for each item.
-     * Completes with null if the item is gone or claimed, or if other takers have tickets.
-     */
+    /** Like {@link QueueBacklog#readIfFree}, but uses the read that followed the previous claim if possible. */
     private CompletableFuture<NodeData> readIfFree(String name) {
-        ReadBatch batch = new ReadBatch();
-        Part<NodeData> item = batch.data(queue.item(name));
-        Part<NodeData> claim = batch.data(queue.claim(name));
-        Part<List<String>> tickets = batch.children(queue.takers());
-        return read(
-                        batch,
-                        result -> bytesOf(result, tickets)
-                                + (result.refusalOf(item) == null
-                                        ? result.of(item).stat().dataLength()
-                                        : 0))
-                .thenApply(result -> result.refusalOf(item) == null
-                                && result.refusalOf(claim) != null
-                                && names(result, tickets).isEmpty()
-                        ? result.of(item)
-                        : null);
+        Supplier<CompletableFuture<NodeData>> readNow =
+                () -> read(() -> queue.backlog().readIfFree(name));
+        ReadAhead ahead = queue.swapReadAhead(null);
+        if (ahead == null || !ahead.name().equals(name)) {
+            return readNow.get();
+        }
+        return ahead.item().exceptionally(failure -> null).thenCompose(item -> {
+            // The claim must go out in a known session, so that the taker can look for it after a lost response.
+            if (item == null
+                    || client.state() != SessionState.CONNECTED
+                    || ahead.session() != Znodes.sessionId(client)
+                    || (session != 0 && session != ahead.session())) {
+                return readNow.get();
+            }
+            session = ahead.session();
+            usesReadAhead = true;
+            return CompletableFuture.completedFuture(item);
+        });
+    }
+
+    /** Sends a claim of the named item, followed by the read of the next item. */
+    private CompletableFuture<TransactionResult> commitAndReadAhead(Transaction transaction, String name) {
+        CompletableFuture<TransactionResult> result = client.commit(transaction);
+        String next = queue.likelyNext(name);
+        if (next != null) {
+            queue.swapReadAhead(new ReadAhead(next, session, queue.backlog().readIfFree(next)));
+        }
+        return result;
     }
 
     /**
@@ -191,16 +203,18 @@ final class QueueTaker {
         Transaction transaction = new Transaction();
         addClaim(transaction, name, item);
         previous.addDeletes(transaction);
-        client.commit(transaction)
+        queue.backlog().forget(previous.name());
+        commitAndReadAhead(transaction, name)
                 .thenApply(result -> true)
                 .exceptionallyCompose(failure -> Retry.cause(failure) instanceof MayHaveHappenedException
                         ? ownsClaim(name, failure)
                         : CompletableFuture.completedFuture(false))
                 .whenComplete((exchanged, failure) -> {
+                    usesReadAhead = false;
                     if (failure != null) {
+                        queue.backlog().clear(); // The previous item may still exist.
                         fail(failure);
                     } else if (exchanged) {
-                        queue.forget(previous.name());
                         deliver(name, item, session);
                     } else {
                         startAfter(previous);
@@ -218,32 +232,22 @@ final class QueueTaker {
     }
 
     private void readQueue(Trigger trigger) {
-        ReadBatch batch = new ReadBatch();
-        Part<List<String>> items = batch.children(queue.items());
-        Part<List<String>> claims = batch.children(queue.claims());
-        Part<List<String>> tickets = batch.children(queue.takers());
-        then(
-                read(batch, result -> bytesOf(result, items) + bytesOf(result, claims) + bytesOf(result, tickets)),
-                result -> {
-                    List<String> all = sorted(names(result, items));
-                    List<String> claimed = names(result, claims);
-                    List<String> sortedTickets = sorted(names(result, tickets));
-                    List<String> free = without(all, claimed);
-                    Created own = ticket;
-                    int rank = own == null ? -1 : sortedTickets.indexOf(own.name());
-                    boolean noOtherTickets = sortedTickets.size() == (rank < 0 ? 0 : 1);
-                    queue.remember(noOtherTickets && claimed.isEmpty() ? all : List.of(), !noOtherTickets);
-                    if (rank >= 0) {
-                        choose(free, sortedTickets, rank, trigger);
-                        return;
-                    }
-                    ticket = null;
-                    if (noOtherTickets && !free.isEmpty()) {
-                        fetch(free.get(0));
-                    } else {
-                        createTicket();
-                    }
-                });
+        then(read(queue.backlog()::read), view -> {
+            Created own = ticket;
+            int rank = own == null ? -1 : view.tickets().indexOf(own.name());
+            boolean noOtherTickets = view.tickets().size() == (rank < 0 ? 0 : 1);
+            queue.noteListing(!view.claims().isEmpty(), !noOtherTickets);
+            if (rank >= 0) {
+                choose(view.free(), view.tickets(), rank, trigger);
+                return;
+            }
+            ticket = null;
+            if (noOtherTickets && !view.free().isEmpty()) {
+                fetch(view.free().get(0));
+            } else {
+                createTicket();
+            }
+        });
     }
 
     private void choose(List<String> free, List<String> sortedTickets, int rank, Trigger trigger) {
@@ -288,10 +292,11 @@ final class QueueTaker {
         inSession(() -> client.getChildren(queue.items(), wakeup))
                 .thenCombine(
                         inSession(() -> client.getChildren(queue.claims(), wakeup)),
-                        (all, claimed) -> without(sorted(all.names()), claimed.names()))
+                        (all, claimed) ->
+                                QueueBacklog.without(QueueBacklog.sorted(all.names()), new HashSet<>(claimed.names())))
                 .whenComplete((free, failure) -> {
                     if (failure == null && free.isEmpty()) {
-                        await(woken, wakeup, trigger -> watchItems());
+                        await(woken, wakeup, this::readQueue);
                         return;
                     }
                     wakeup.forget();
@@ -299,6 +304,8 @@ final class QueueTaker {
                         fetch(free.get(0));
                     } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
                         then(ensure(queue.items()).thenCompose(made -> ensure(queue.claims())), made -> watchItems());
+                    } else if (Retry.is(failure, ErrorCode.MARSHALLING_ERROR)) {
+                        readQueue(Trigger.OWN_STEP); // The backlog has outgrown one response since the last read.
                     } else {
                         fail(failure);
                     }
@@ -354,7 +361,7 @@ final class QueueTaker {
         if (ticket != null) {
             transaction.delete(ticket.path(), Client.ANY_VERSION);
         }
-        client.commit(transaction).whenComplete((result, failure) -> {
+        commitAndReadAhead(transaction, name).whenComplete((result, failure) -> {
             if (failure == null) {
                 deliver(name, item, result.of(claim).stat().ephemeralOwner());
             } else if (Retry.isLoss(failure)) {
@@ -402,6 +409,11 @@ final class QueueTaker {
     }
 
     private void onCollision() {
+        if (usesReadAhead) {
+            usesReadAhead = false;
+            readQueue(Trigger.OWN_STEP);
+            return;
+        }
         queue.noteCollision();
         if (ticket == null) {
             createTicket();
@@ -452,9 +464,7 @@ final class QueueTaker {
      * Sends a read. A taker's first request fails if no connection is established in time. Later requests wait as long as the session is
      * alive.
      */
-    private CompletableFuture<ReadBatchResult> read(ReadBatch batch, ToLongFunction<ReadBatchResult> size) {
-        Supplier<CompletableFuture<ReadBatchResult>> read =
-                () -> queue.window().sendEstimated(() -> client.read(batch), size);
+    private <T> CompletableFuture<T> read(Supplier<CompletableFuture<T>> read) {
         if (session != 0) {
             return inSession(read);
         }
@@ -470,38 +480,5 @@ final class QueueTaker {
 
     private CompletableFuture<Void> ensure(String container) {
         return inSession(() -> Znodes.ensure(client, NewNode.container(container)));
-    }
-
-    /** Returns the listed children. A missing parent counts as having no children, because the server deletes empty containers. */
-    private static List<String> names(ReadBatchResult result, Part<List<String>> children) {
-        return result.refusalOf(children) instanceof RefusedException.NoNode ? List.of() : result.of(children);
-    }
-
-    private static long bytesOf(ReadBatchResult result, Part<List<String>> children) {
-        return result.refusalOf(children) == null ? RequestWindow.bytesOfNames(result.of(children)) : 0;
-    }
-
-    private static List<String> without(List<String> items, List<String> claims) {
-        Set<String> claimed = new HashSet<>(claims);
-        return claimed.isEmpty()
-                ? items
-                : items.stream().filter(name -> !claimed.contains(name)).toList();
-    }
-
-    private static List<String> sorted(List<String> names) {
-        List<String> sorted = new ArrayList<>(names);
-        sorted.sort(Comparator.comparingLong(QueueTaker::position).thenComparing(Comparator.naturalOrder()));
-        return sorted;
-    }
-
-    /**
-     * Returns the sort key of a name. After the sequence counter has overflowed, the number is negative, so the name contains two dashes in
-     * a row. Such a name sorts last. A name without a number sorts first.
-     */
-    private static long position(String name) {
-        int dashes = name.lastIndexOf("--");
-        return dashes >= 0 && dashes >= name.length() - Sequence.DIGITS - "--".length()
-                ? Long.MAX_VALUE
-                : Sequence.number(name);
     }
 }

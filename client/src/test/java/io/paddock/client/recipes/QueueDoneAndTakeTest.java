@@ -33,13 +33,28 @@ class QueueDoneAndTakeTest {
     }
 
     @Test
-    void aBacklogCostsOneReadAndOneWritePerItem() throws Exception {
+    void eachClaimIsFollowedByTheReadForTheNextClaim() throws Exception {
         int before = client.requests().size();
         Queue.Item last = get(get(first.doneAndTake()).doneAndTake());
-        assertThat(client.requests().stream().skip(before))
-                .containsExactly("read null", "commit null", "read null", "commit null");
+        assertThat(client.requests().stream().skip(before)).containsExactly("commit null", "read null", "commit null");
         assertThat(last.data()).asString().isEqualTo("c");
         assertItemsAndClaims(1, 1);
+    }
+
+    @Test
+    void anItemThatWasClaimedAndReleasedAfterItsReadKeepsItsTurn() throws Exception {
+        get(get(rival.take()).release());
+        get(first.done());
+        assertThat(get(queue.take()).data()).asString().isEqualTo("b");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOST_BEFORE", "LOST_AFTER"})
+    void aClaimThatRestsOnAnEarlierReadSurvivesALostResponse(Fate fate) throws Exception {
+        get(first.done());
+        client.planNext("commit", fate);
+        assertThat(get(queue.take()).data()).asString().isEqualTo("b");
+        assertItemsAndClaims(2, 1);
     }
 
     @Test
