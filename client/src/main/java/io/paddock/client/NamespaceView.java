@@ -284,6 +284,11 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
     }
 
     @Override
+    public boolean hasQueuedCallbacks() {
+        return RecipeSupport.of(client).hasQueuedCallbacks();
+    }
+
+    @Override
     public int countResults(int change) {
         return RecipeSupport.of(client).countResults(change);
     }

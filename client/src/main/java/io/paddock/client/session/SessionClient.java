@@ -488,6 +488,11 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
     }
 
     @Override
+    public boolean hasQueuedCallbacks() {
+        return session.callbacks().hasUndelivered();
+    }
+
+    @Override
     public int countResults(int change) {
         return outstandingMax - steps.recipeResults.addAndGet(change);
     }

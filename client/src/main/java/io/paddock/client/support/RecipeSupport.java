@@ -28,6 +28,11 @@ public interface RecipeSupport {
             }
 
             @Override
+            public boolean hasQueuedCallbacks() {
+                return false;
+            }
+
+            @Override
             public int countResults(int change) {
                 return Integer.MAX_VALUE;
             }
@@ -56,6 +61,9 @@ public interface RecipeSupport {
 
     /** Runs the task in the application's callback queue. */
     void callBack(Runnable task);
+
+    /** Returns false if the application's callbacks for all responses and events received so far have finished. */
+    boolean hasQueuedCallbacks();
 
     /**
      * Adds {@code change} to the number of recipe results that the application has not received yet. Returns how many more results the

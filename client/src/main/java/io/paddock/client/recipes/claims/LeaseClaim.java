@@ -85,13 +85,25 @@ public final class LeaseClaim extends Claim {
                 leases.add(new ZnodeClaim(client, parent, "lease-", request.bytes()));
             }
         }
+        // Any listing that contains the new leases is valid for step 3, so the first one need not wait for the creates.
+        CompletableFuture<Set<String>> early = client.getChildren(parent)
+                .handle((children, failure) -> failure == null ? Set.copyOf(children.names()) : Set.<String>of());
         for (ZnodeClaim lease : leases) {
             dependOn(lease);
             lease.start();
         }
         then(
-                CompletableFuture.allOf(leases.stream().map(Claim::granted).toArray(CompletableFuture<?>[]::new)),
-                done -> list());
+                CompletableFuture.allOf(leases.stream().map(Claim::granted).toArray(CompletableFuture<?>[]::new))
+                        .thenCompose(created -> lock.read(() -> early)),
+                names -> {
+                    if (!containsLeases(names) || !decide(names)) {
+                        list();
+                    }
+                });
+    }
+
+    private boolean containsLeases(Set<String> names) {
+        return leases.stream().allMatch(lease -> names.contains(lease.znode().name()));
     }
 
     private void list() {
@@ -116,7 +128,7 @@ public final class LeaseClaim extends Claim {
 
     /** Grants or fails the claim if possible. Returns false if the claim has to wait for another change. */
     private boolean decide(Set<String> names) {
-        if (!leases.stream().allMatch(lease -> names.contains(lease.znode().name()))) {
+        if (!containsLeases(names)) {
             fail(lock.gone());
         } else if (names.size() <= leasesMax) {
             lock.leaveInBackground();

@@ -140,6 +140,9 @@ public final class RecipeFuture<T> extends ClientFuture<T> {
      * callback delays the thread only briefly. An interrupt ends the wait and stays set.
      */
     public static void awaitCallbacks(Client client) {
+        if (!RecipeSupport.of(client).hasQueuedCallbacks()) {
+            return;
+        }
         CountDownLatch reached = new CountDownLatch(1);
         RecipeSupport.of(client).callBack(reached::countDown);
         try {

@@ -59,6 +59,9 @@ public final class CallbackQueue {
 
     private int takenPosition;
 
+    /** How many were added, without those that the I/O thread has delivered itself. Written by the I/O thread, read by any. */
+    private final AtomicLong added = new AtomicLong();
+
     /** How many were delivered. Written by the turn, read by any. */
     private final AtomicLong delivered = new AtomicLong();
 
@@ -75,6 +78,7 @@ public final class CallbackQueue {
     }
 
     public void add(Delivery delivery) {
+        added.lazySet(added.getPlain() + 1);
         if (held.isEmpty() && delivery.isReady()) {
             burst.add(delivery);
         } else {
@@ -124,6 +128,13 @@ public final class CallbackQueue {
             burst.get(woken++).deliver();
         }
         burst.subList(0, woken).clear();
+        added.lazySet(added.getPlain() - woken);
+    }
+
+    /** Returns false if every delivery that was added before this call has finished, published or not. */
+    public boolean hasUndelivered() {
+        long addedSoFar = added.get();
+        return delivered.get() < addedSoFar;
     }
 
     public boolean isDelivering() {
