@@ -24,15 +24,10 @@ import java.util.TreeMap;
  */
 final class CandidateRotation {
 
-    /** How long a quorum may fail to elect a leader before the rotation starts. Much longer than an election takes. */
-    private static final long START_DELAY_MS = 3_000;
-
-    /** A voter counts as present for this long after its last vote. A looking server repeats its vote several times in this period. */
-    private static final long PRESENT_MS = 3_000;
-
     private static final long NEVER = Long.MAX_VALUE;
 
     private final long sid;
+    private final ElectionOptions options;
 
     /** The time of each voter's last counted vote. */
     private final TreeMap<Long, Long> votedMs = new TreeMap<>();
@@ -46,8 +41,9 @@ final class CandidateRotation {
     /** The candidate of this round. This server changes its own vote only to this candidate. Empty if the best vote wins as usual. */
     private OptionalLong roundCandidate = OptionalLong.empty();
 
-    CandidateRotation(long sid) {
+    CandidateRotation(long sid, ElectionOptions options) {
         this.sid = sid;
+        this.options = options;
     }
 
     void onVote(long voter, Quorums quorums, long nowMs) {
@@ -67,7 +63,7 @@ final class CandidateRotation {
     }
 
     boolean isActive(Quorums quorums, long nowMs) {
-        return quorumSinceMs <= nowMs - START_DELAY_MS && hasQuorum(quorums, nowMs);
+        return quorumSinceMs <= nowMs - options.failedAfterMs() && hasQuorum(quorums, nowMs);
     }
 
     /** True if the current quorum has existed for more than {@code ms}. A quorum that has just formed again may still agree in this round. */
@@ -107,6 +103,6 @@ final class CandidateRotation {
 
     private boolean isPresent(long voter, long nowMs) {
         Long lastMs = votedMs.get(voter);
-        return voter == sid || (lastMs != null && nowMs - lastMs < PRESENT_MS);
+        return voter == sid || (lastMs != null && nowMs - lastMs < options.presentMs());
     }
 }

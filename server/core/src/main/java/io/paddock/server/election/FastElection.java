@@ -100,7 +100,7 @@ public final class FastElection {
             Oracle oracle) {
         this.oracle = oracle;
         this.sid = sid;
-        this.rotation = new CandidateRotation(sid);
+        this.rotation = new CandidateRotation(sid, options);
         this.shortenedLogs = new ShortenedLogs(sid, options.unheardMsMax(), this::peer);
         this.emptyVoter = new EmptyVoter(sid, ensemble, options, this::peer);
         this.options = options;
@@ -148,6 +148,10 @@ public final class FastElection {
 
     public PeerState state() {
         return state;
+    }
+
+    public ElectionOptions options() {
+        return options;
     }
 
     /** What this peer votes for, or whom it follows. */

@@ -1,5 +1,6 @@
 package io.paddock.server.replica;
 
+import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.Proposal;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,9 +58,6 @@ public final class ReplicaDriver {
 
     private static final int TICKS_PER_TICK_TIME = 20;
 
-    /** The longest tick interval in an ensemble. It is short, because timeouts between servers are much shorter than session timeouts. */
-    private static final long ENSEMBLE_TICK_INTERVAL_MS_MAX = 20;
-
     private final long tickIntervalMs;
     private final long deferralMsMax;
     private final TreeLock treeLock;
@@ -99,7 +97,7 @@ public final class ReplicaDriver {
     /** Returns the interval in ms at which a replica needs a tick. */
     public static long tickIntervalMs(int tickTimeMs, boolean inEnsemble) {
         long intervalMs = Math.max(1, tickTimeMs / TICKS_PER_TICK_TIME);
-        return inEnsemble ? Math.min(intervalMs, ENSEMBLE_TICK_INTERVAL_MS_MAX) : intervalMs;
+        return inEnsemble ? Math.min(intervalMs, ZabOptions.CHECK_INTERVAL_MS) : intervalMs;
     }
 
     /** Sets the replica. A previous replica must have no transaction in flight. */

@@ -41,9 +41,6 @@ final class WithheldVote {
 
     private static final long WAIT_MS = 200;
 
-    /** The time limit of one candidacy; much longer than an election takes. Once discovery has begun, its own timeouts apply. */
-    private static final long CANDIDACY_MS = 3_000;
-
     /** The maximum number of candidacies. More than 1, because an attempt can fail by chance, for example if a voter restarts. */
     private static final int CANDIDACIES_MAX = 3;
 
@@ -54,7 +51,9 @@ final class WithheldVote {
     private final FastElection election;
     private final ShortenedLogs logs;
     private long dueMs = NEVER;
+    /** Once discovery has begun, its own timeouts apply instead. */
     private long candidacyEndsMs;
+
     private int candidacies;
 
     WithheldVote(Self self, FastElection election) {
@@ -74,7 +73,7 @@ final class WithheldVote {
         } else if (candidacies < CANDIDACIES_MAX && isAheadOfIntactQuorum()) {
             dueMs = NEVER;
             candidacies++;
-            candidacyEndsMs = nowMs + CANDIDACY_MS;
+            candidacyEndsMs = nowMs + election.options().failedAfterMs();
             history.disclose(Disclosure.AS_CANDIDATE);
             return "what is left of this server's log is newer than the data of a quorum, so this server is a candidate";
         } else if (isDueAsVoter(nowMs)) {

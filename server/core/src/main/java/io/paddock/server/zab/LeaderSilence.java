@@ -21,10 +21,7 @@ import io.paddock.server.zab.wire.LeaderInfo;
  */
 final class LeaderSilence {
 
-    /** More is not counted of the time between two looks. A replica looks every 20 ms, later only if it gets no processor. */
-    private static final long LOOK_MS_MAX = 40;
-
-    /** The same for the limit of the configuration: what is longer is a pause. A busy machine does not put the limit off. */
+    /** Toward {@code syncLimit}, this much of the time between two checks counts. More is a pause, and less may be a busy machine. */
     private static final long PAUSE_MS_MIN = 1_000;
 
     private final ZabOptions options;
@@ -59,7 +56,9 @@ final class LeaderSilence {
     }
 
     private void look(long nowMs) {
-        silentMs += Math.min(nowMs - lookedMs, Math.max(LOOK_MS_MAX, usualMs() - silentMs));
+        // A check comes later than this only if the server has got no processor.
+        long lateMs = 2 * ZabOptions.CHECK_INTERVAL_MS;
+        silentMs += Math.min(nowMs - lookedMs, Math.max(lateMs, usualMs() - silentMs));
         awaitedMs += Math.min(nowMs - lookedMs, PAUSE_MS_MIN);
         lookedMs = nowMs;
     }

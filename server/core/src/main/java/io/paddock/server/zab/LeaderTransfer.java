@@ -41,12 +41,6 @@ public final class LeaderTransfer {
     /** Writes wait at most this long for a transfer that does not finish. */
     public static final long TIMEOUT_MS = 1_000;
 
-    /**
-     * The leader waits this long for the best successor, and then chooses the best follower that is ready. A second transfer costs less
-     * than a longer wait.
-     */
-    public static final long PREFERENCE_MS = 250;
-
     private final Self self;
     private final Learners learners;
     private final long requested;
@@ -67,7 +61,9 @@ public final class LeaderTransfer {
         this.self = self;
         this.learners = learners;
         this.requested = requested;
-        this.preferenceEndMs = nowMs + PREFERENCE_MS;
+        // After that time, the leader takes the best follower that is ready. A second transfer costs less than a longer
+        // wait.
+        this.preferenceEndMs = nowMs + TIMEOUT_MS / 4;
         this.deadlineMs = nowMs + TIMEOUT_MS;
     }
 

@@ -17,21 +17,10 @@ import java.util.Random;
  */
 public final class ElectionBackoff {
     private static final long PAUSE_MS_MIN = 20;
-    /** The base pause of a server that was elected but got no quorum. Longer than the other servers need to elect another leader. */
+    /** The base pause of a server that was elected but got no quorum. */
     private static final long ELECTED_PAUSE_MS_MIN = 320;
-    /**
-     * The longest average pause of a server that was elected but got no quorum. Even half of it outlasts the other servers' pauses, so they can
-     * elect a leader without this server.
-     */
+    /** The longest average pause of a server that was elected but got no quorum. */
     private static final long ELECTED_PAUSE_MS_MAX = 2_000;
-    /** The longest pause if no leader can be established without this server. Shorter than an election's wait for a better vote. */
-    private static final long NEEDED_PAUSE_MS_MAX = 150;
-    /**
-     * How long an elected server stays out of elections after it timed out waiting for a quorum, in units of
-     * {@link ZabOptions#joinSilenceMs}. It is longer than the other voters wait for this server before they leave it (see
-     * {@link FailoverPolicy}).
-     */
-    private static final int ABSTENTION_JOIN_TIMEOUTS = 4;
     /** After this many consecutive failures, the pause stops growing, and an attempt to join a leader tries only one connection. */
     private static final int FAILURES_MAX = 5;
 
@@ -50,6 +39,11 @@ public final class ElectionBackoff {
 
     /** @param random determines the pauses, so each server needs its own seed */
     public ElectionBackoff(Self self, FastElection election, Random random, long nowMs) {
+        // A pause lasts from half to one and a half times its average. While an elected server without a quorum pauses,
+        // the others
+        // must be able to end their own pauses, and to elect another leader.
+        assert ELECTED_PAUSE_MS_MAX / 2 > (PAUSE_MS_MIN << FAILURES_MAX) * 3 / 2;
+        assert ELECTED_PAUSE_MS_MIN > election.options().finalizeWaitMs();
         this.self = self;
         this.election = election;
         this.random = random;
@@ -74,7 +68,9 @@ public final class ElectionBackoff {
 
     public boolean isActive(long nowMs) {
         if (isNeededToEstablish()) {
-            return nowMs < Math.min(pauseEndMs, lookingSinceMs + NEEDED_PAUSE_MS_MAX);
+            // The pause must end while the other voters still wait for a better vote.
+            return nowMs
+                    < Math.min(pauseEndMs, lookingSinceMs + election.options().finalizeWaitMs() * 3 / 4);
         }
         return nowMs < pauseEndMs || (nowMs < abstainUntilMs && othersCanElect());
     }
@@ -108,10 +104,11 @@ public final class ElectionBackoff {
                 && !election.hasReportedNoData(sid);
     }
 
+    /** An elected server that has timed out without a quorum stays away for longer than the other voters wait for it. */
     private long abstentionMsAfter(EnsembleRole failed, long nowMs) {
         ZabOptions zab = self.options();
         return failed instanceof Establishing establishing && establishing.hasTimedOutWithoutQuorum(nowMs)
-                ? Math.min(zab.initLimitMs(), ABSTENTION_JOIN_TIMEOUTS * zab.joinSilenceMs())
+                ? Math.min(zab.initLimitMs(), 2 * FailoverPolicy.shortJoinTimeoutMs(zab))
                 : 0;
     }
 

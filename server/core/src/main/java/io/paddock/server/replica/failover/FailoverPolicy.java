@@ -170,7 +170,7 @@ public final class FailoverPolicy {
         }
         long leader = role.master().leader();
         // A new leader is silent while it waits for a quorum, and while the epoch is written.
-        if (usesShortTimeout && nowMs - 2 * options.joinSilenceMs() - electionMs() >= shortTimeoutStartMs(role)) {
+        if (usesShortTimeout && nowMs - shortJoinTimeoutMs(options) - electionMs() >= shortTimeoutStartMs(role)) {
             String phase = role instanceof Discovering ? "discovery" : "synchronization";
             return new Looking(phase + " with " + role.master() + " timed out", true, leader);
         }
@@ -178,6 +178,11 @@ public final class FailoverPolicy {
         boolean isAbandoned = nowMs - role.waitingSinceMs() > options.joinSilenceMs()
                 && (looking.includes(leader) || looking.leaveNoQuorum(sid -> sid == self.sid()));
         return isAbandoned ? new Looking("leader " + leader + " is silent, and " + looking, true, leader) : null;
+    }
+
+    /** How long a voter waits for a silent new leader on fast disks, if the other voters can elect another one. */
+    static long shortJoinTimeoutMs(ZabOptions options) {
+        return 2 * options.joinSilenceMs();
     }
 
     /**

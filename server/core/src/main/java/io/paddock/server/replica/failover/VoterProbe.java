@@ -19,9 +19,6 @@ import java.util.function.Predicate;
  * <p>Owned by the replica thread.
  */
 public final class VoterProbe {
-    /** The minimum time for which a message remains valid. A looking voter repeats its vote at least once a second. */
-    private static final long VALID_MS_MIN = 1_500;
-
     private static final long NEVER = Long.MAX_VALUE;
 
     /** The election port. */
@@ -83,7 +80,7 @@ public final class VoterProbe {
     void sendProbes(long nowMs) {
         long silenceMs = self.options().silenceMs();
         if (nowMs >= nextProbeMs) {
-            nextProbeMs = nowMs + Math.min(silenceMs, VALID_MS_MIN) / 4;
+            nextProbeMs = nowMs + Math.min(silenceMs, election.options().unheardMsMax()) / 4;
             notifyVoters();
         }
         // Hundreds of observers must not all connect while the voters elect a leader.
@@ -196,7 +193,8 @@ public final class VoterProbe {
 
     private boolean hasRecentMessage(long voter, long nowMs, Predicate<Notification> condition) {
         Message last = messages.get(voter);
-        long validMs = Math.max(VALID_MS_MIN, self.options().silenceMs());
+        long validMs =
+                Math.max(election.options().unheardMsMax(), self.options().silenceMs());
         return last != null
                 && last.receivedMs() >= Math.max(sinceMs, nowMs - validMs)
                 && condition.test(last.notification());

@@ -35,10 +35,14 @@ public record ZabOptions(
     /** Far from the end of 32 bits, so that what is under way can still be finished. */
     public static final long COUNTER_MAX = 0xffff_0000L;
 
-    /** Five PINGs that do not come, and longer than a healthy server pauses. */
+    /** The default leader timeout. It is longer than a healthy server pauses. */
     public static final long SILENCE_MS = 1_000;
 
-    private static final long PING_MS_MAX = 200;
+    /** A server of an ensemble checks its timeouts at least this often. They are much shorter than session timeouts. */
+    public static final long CHECK_INTERVAL_MS = 20;
+
+    /** So many PINGs fit into the default leader timeout. A confirmation may also be that many PINGs old. */
+    private static final int PINGS_PER_TIMEOUT = 5;
 
     /** If two ticks are further apart than a PING interval plus this, the leader itself has paused. */
     private static final long LATE_MS_MAX = 100;
@@ -89,7 +93,7 @@ public record ZabOptions(
 
     /** How often a leader of ours sends PINGs. */
     public long pingMs() {
-        return Math.max(1, Math.min(PING_MS_MAX, tickMs / 8));
+        return Math.max(1, Math.min(SILENCE_MS / PINGS_PER_TIMEOUT, tickMs / 8));
     }
 
     /** After this silence, a learner asks the voters about its leader. The rest of the leader timeout is for their responses. */
@@ -104,7 +108,7 @@ public record ZabOptions(
 
     /** A server whose last confirmed report is this old may be cut off. In a healthy ensemble it is up to 3 PINGs old, and 4 behind an observer master. */
     public long confirmationTimeoutMs() {
-        return Math.max(silenceMs, 5 * pingMs());
+        return Math.max(silenceMs, PINGS_PER_TIMEOUT * pingMs());
     }
 
     /**
