@@ -158,7 +158,6 @@ final class CommittedHistory {
     private final SpaceChecker space;
     private final Map<Long, LoggedTxn> proposed = new HashMap<>();
     private final Set<Long> globalSessions = new HashSet<>();
-    private final Set<Long> proposedEnds = new HashSet<>();
     private final Map<Long, Long> sessionEnds = new HashMap<>();
     private final Map<Long, Broken> forbidden = new HashMap<>();
     /** By session: the zxids of its markers, in the order of their proposal. */
@@ -173,8 +172,6 @@ final class CommittedHistory {
     private final TreeMap<Long, List<Change>> changes = new TreeMap<>();
     private GhostNode applied;
     private BiConsumer<Long, Txn> observer = (sessionId, txn) -> {};
-    /** As in ZooKeeper, a leader with local sessions takes a late write of an ended session for that of a local session. */
-    private boolean acceptsEndedSessions;
 
     CommittedHistory(Witness witness, SpaceChecker space) {
         this.space = space;
@@ -193,10 +190,6 @@ final class CommittedHistory {
         observer = newObserver;
     }
 
-    void acceptEndedSessions(boolean whether) {
-        acceptsEndedSessions = whether;
-    }
-
     /** Whether a committed transaction has created the session. It may have ended since. */
     boolean isGlobal(long sessionId) {
         return globalSessions.contains(sessionId);
@@ -213,18 +206,9 @@ final class CommittedHistory {
             }
         }
         Write write = writesByZxid.get(txn.zxid());
-        boolean unordered = acceptsEndedSessions && proposedEnds.contains(header.sessionId());
-        if (header.type() == OpCode.CLOSE_SESSION) {
-            proposedEnds.add(header.sessionId());
-        }
         return write == null
                 ? header
-                : new TxnHeader(
-                        header.sessionId(),
-                        unordered ? 0 : write.number,
-                        header.zxid(),
-                        header.timeMs(),
-                        header.type());
+                : new TxnHeader(header.sessionId(), write.number, header.zxid(), header.timeMs(), header.type());
     }
 
     private Write writeOf(TxnHeader header, GhostNode log) {
@@ -353,8 +337,7 @@ final class CommittedHistory {
         boolean gap = previous != null
                 && (previous.committed == null || errorOf(previous.committed.txn()) == ErrorCode.SESSION_MOVED.code());
         // As in ZooKeeper, a connection that has lost its session to another one may still close it.
-        boolean exempt = header.type() == OpCode.CLOSE_SESSION
-                || (acceptsEndedSessions && hasEnded(header.sessionId(), header.zxid()));
+        boolean exempt = header.type() == OpCode.CLOSE_SESSION;
         if (gap && errorOf(txn.txn()) == 0 && !exempt) {
             throw new Broken(
                     "C2",

@@ -222,6 +222,40 @@ class LocalSessionScenarioTest {
         assertThat(CommittedHistory.errorOf(late.committed().txn())).isEqualTo(ErrorCode.SESSION_MOVED.code());
     }
 
+    /** The leader has removed the session when the write arrives, and another client may hold the lock by then. */
+    @Test
+    void aLateWriteOfAnExpiredSessionFails() {
+        CommittedHistory.Write late = writeJustBeforeExpiry();
+        stage.mend();
+        stage.pass(400);
+        clients.finish();
+        assertThat(CommittedHistory.errorOf(late.committed().txn())).isEqualTo(ErrorCode.SESSION_EXPIRED.code());
+    }
+
+    /** The new leader has never seen the session, and would take it for a local one. */
+    @Test
+    void aWriteOfAnExpiredSessionIsNotForwardedAgain() {
+        CommittedHistory.Write late = writeJustBeforeExpiry();
+        assertThat(clients.replaceLeader(1, 2).sid()).isEqualTo(2);
+        stage.pass(400);
+        clients.finish();
+        assertThat(late.committed()).isNull();
+    }
+
+    /** Server 1 applies the expiry before it notices that its packets do not reach the leader. */
+    private CommittedHistory.Write writeJustBeforeExpiry() {
+        start(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+        ClientSession client = clients.connect(1, SHORT_TIMEOUT_MS);
+        client.send(LOCK);
+        clients.settle();
+        stage.pass(SHORT_TIMEOUT_MS - 200);
+        clients.network().cut(1, 3);
+        CommittedHistory.Write late = client.send(set(B), response -> {});
+        stage.await("the lock is free", () -> !stage.has(stage.peer(1), "/a/lock"));
+        stage.pass(20);
+        return late;
+    }
+
     private void start(SessionScope scope) {
         stage.simulation().world().workload().useSessionScope(scope);
         clients = new ClientStage(stage);

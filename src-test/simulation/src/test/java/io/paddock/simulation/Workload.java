@@ -70,7 +70,6 @@ final class Workload {
     /** Sets the kind of new sessions on all servers. Call it before they start. */
     void useSessionScope(SessionScope scope) {
         sessionScope = scope;
-        committed.acceptEndedSessions(scope != SessionScope.GLOBAL);
     }
 
     /** The server must have had a policy when it started. */

@@ -253,7 +253,7 @@ public final class ClientRequests {
     /**
      * True if clients may use write tracking, with which they learn the result of a write after losing a connection. That requires that the
      * old connection can never write again. In an ensemble, only a {@link SessionMarker} guarantees this. If local sessions are enabled,
-     * markers are not enough, because a leader would mistake a late write of a closed session for a write of a local session.
+     * markers are not enough, because a leader can mistake a late write of a closed session for a write of a local session.
      */
     private boolean offersTracking() {
         return (standalone || hold.isActive() || serving.usesMarkers())

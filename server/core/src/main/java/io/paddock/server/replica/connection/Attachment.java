@@ -133,7 +133,9 @@ public final class Attachment {
         lease.freeze();
     }
 
+    /** The pending writes of a global session must not be forwarded again, because the next leader would take it for a local session. */
     public void onSessionEnded() {
+        revoked |= global;
         lease.freeze();
     }
 

@@ -15,7 +15,7 @@ record LeaderSessions(SessionTable sessions, LocalSessions locals, ReplicaOption
 
     @Override
     public boolean isOpen(long id) {
-        return sessions.isOpen(id) || (!sessions.contains(id) && isLocal(id));
+        return sessions.isOpen(id) || (!sessions.remembers(id) && isLocal(id));
     }
 
     /**

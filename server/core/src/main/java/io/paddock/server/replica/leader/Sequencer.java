@@ -50,7 +50,7 @@ public final class Sequencer {
     /** No portion goes ahead of the commit of the last one while so many transactions wait: the writes of clients would wait behind them all. */
     static final int OUTSTANDING_MAX = 16 * PORTION_SESSIONS;
 
-    /** A write is late by at most {@code syncLimit}. Far fewer sessions both move and close in that time. */
+    /** A write is late by at most {@code syncLimit}. Except in a mass expiry, far fewer global sessions end in that time. */
     private static final int REMOVED_MARKERS_MAX = 16_384;
 
     /** After recursive deletes and closing sessions have visited this many znodes, later requests wait for a commit, so that the step ends and PINGs leave. */

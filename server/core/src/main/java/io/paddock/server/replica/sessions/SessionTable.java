@@ -51,7 +51,7 @@ public final class SessionTable {
     /** The first session of each. */
     private final TreeMap<Long, Session> buckets = new TreeMap<>();
 
-    /** The last markers of the sessions that were removed most recently, oldest first. */
+    /** The sessions that were removed most recently, oldest first, with their last markers. */
     private final Map<Long, Long> removedMarkers = new LinkedHashMap<>();
 
     private final int removedMarkersMax;
@@ -62,7 +62,7 @@ public final class SessionTable {
         this(tickMs, 0);
     }
 
-    /** @param removedMarkersMax for how many removed sessions the markers go on fencing older connections */
+    /** @param removedMarkersMax how many removed sessions are remembered. Their markers go on fencing older connections. */
     public SessionTable(int tickMs, int removedMarkersMax) {
         this.tickMs = tickMs;
         this.removedMarkersMax = removedMarkersMax;
@@ -96,6 +96,11 @@ public final class SessionTable {
 
     public boolean contains(long id) {
         return sessions.containsKey(id);
+    }
+
+    /** Whether the session is in this table, or was removed from it recently. */
+    public boolean remembers(long id) {
+        return contains(id) || removedMarkers.containsKey(id);
     }
 
     public boolean isOpen(long id) {
@@ -171,9 +176,7 @@ public final class SessionTable {
     }
 
     private void keepMarker(Session removed) {
-        if (removed.marker > 0) {
-            removedMarkers.put(removed.id, removed.marker);
-        }
+        removedMarkers.put(removed.id, removed.marker);
         if (removedMarkers.size() > removedMarkersMax) {
             removedMarkers.remove(removedMarkers.keySet().iterator().next());
         }
