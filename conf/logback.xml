@@ -2,13 +2,14 @@
 <!--
   The log goes to stdout; bin/zkServer.sh start keeps it in a file.
   ZOO_LOG_FORMAT=json replaces every pattern below with JSON.
+  bin/paddock reload applies the levels of <root> and <logger>. Other changes need a restart.
   Each property below can be given to the server with -D and the same name.
 -->
 <configuration>
-  <property name="zookeeper.console.threshold" value="${zookeeper.console.threshold:-INFO}" />
+  <property name="zookeeper.console.threshold" value="${zookeeper.console.threshold:-TRACE}" />
   <property name="zookeeper.log.dir" value="${zookeeper.log.dir:-.}" />
   <property name="zookeeper.log.file" value="${zookeeper.log.file:-zookeeper.log}" />
-  <property name="zookeeper.log.threshold" value="${zookeeper.log.threshold:-INFO}" />
+  <property name="zookeeper.log.threshold" value="${zookeeper.log.threshold:-TRACE}" />
   <property name="zookeeper.log.maxfilesize" value="${zookeeper.log.maxfilesize:-256MB}" />
   <property name="zookeeper.log.maxbackupindex" value="${zookeeper.log.maxbackupindex:-20}" />
   <property name="zookeeper.auditlog.file" value="${zookeeper.auditlog.file:-zookeeper_audit.log}" />

@@ -14,6 +14,7 @@ PARTS: list[Part] = [
     Part("client-problems", clients.client_problems, ("session", "sessions"), "client-problems"),
     Part("drain", maintenance.drain, ("drain", "undrain")),
     Part("rebalance", maintenance.rebalance, ("transfer", "shed")),
+    Part("reload", maintenance.reload, ("reload",)),
     Part("certificate-expiry", maintenance.certificate_expiry, (), "certificate-expiry"),
     Part("overload", performance.overload, (), "overload"),
     Part("slow-writes", performance.slow_writes, (), "slow-writes"),

@@ -39,6 +39,11 @@ def rebalance(ensemble: Ensemble) -> None:
     ensemble.paddock("shed 100", via="zk3").has("connections closed: [1-9]")
 
 
+def reload(ensemble: Ensemble) -> None:
+    ensemble.paddock("reload --dry-run").has("server 1: no changes", "server 3: no changes", "dry run")
+    ensemble.paddock("reload").has("server 1: no changes", "server 3: no changes")
+
+
 def certificate_expiry(ensemble: Ensemble, runbook: Runbook) -> None:
     host = ensemble["zk1"]
 

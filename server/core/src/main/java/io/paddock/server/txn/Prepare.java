@@ -450,7 +450,7 @@ public final class Prepare {
     }
 
     private void charge(Path path, int count, int bytes) {
-        require(!options.enforceQuota() || quotas.allows(path, count, bytes), ErrorCode.QUOTA_EXCEEDED);
+        require(!options.enforceQuota().getAsBoolean() || quotas.allows(path, count, bytes), ErrorCode.QUOTA_EXCEEDED);
         quotas.add(path, count, bytes);
     }
 

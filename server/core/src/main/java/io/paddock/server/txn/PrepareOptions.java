@@ -1,12 +1,13 @@
 package io.paddock.server.txn;
 
 import io.paddock.server.space.SpaceOptions;
+import java.util.function.BooleanSupplier;
 
 /**
  * What the configuration says about requests.
  *
  * @param extendedTypes TTL nodes may be created
- * @param enforceQuota hard quotas refuse
+ * @param enforceQuota whether hard quotas refuse requests; an operator can change this while the server runs
  * @param reconfigEnabled members may be changed by requests
  * @param listEphemerals closeSession transactions carry the paths of the ephemerals they delete
  * @param digest transactions carry the digest of the tree after them
@@ -14,7 +15,7 @@ import io.paddock.server.space.SpaceOptions;
  */
 public record PrepareOptions(
         boolean extendedTypes,
-        boolean enforceQuota,
+        BooleanSupplier enforceQuota,
         boolean reconfigEnabled,
         boolean listEphemerals,
         boolean digest,
@@ -23,6 +24,22 @@ public record PrepareOptions(
 
     public static final PrepareOptions DEFAULT =
             new PrepareOptions(false, false, false, true, true, 2_097_150, SpaceOptions.UNLIMITED);
+
+    public PrepareOptions(
+            boolean extendedTypes,
+            boolean enforceQuota,
+            boolean reconfigEnabled,
+            boolean listEphemerals,
+            boolean digest,
+            int recordBytesMax,
+            SpaceOptions space) {
+        this(extendedTypes, () -> enforceQuota, reconfigEnabled, listEphemerals, digest, recordBytesMax, space);
+    }
+
+    public PrepareOptions withQuotaSwitch(BooleanSupplier enforced) {
+        return new PrepareOptions(
+                extendedTypes, enforced, reconfigEnabled, listEphemerals, digest, recordBytesMax, space);
+    }
 
     public PrepareOptions with(SpaceOptions limits) {
         return new PrepareOptions(

@@ -3,6 +3,7 @@ package io.paddock.server.admin;
 import io.paddock.server.admin.policy.PolicyView;
 import io.paddock.server.config.MetricsConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.Tunable;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.replica.DigestHistory;
@@ -214,7 +215,8 @@ public final class FourLetterWords {
                                 totals == null ? 0 : totals.nanos() / 1_000,
                                 drained != null && drained.longValue() == 1,
                                 server.missingFile())
-                        .text();
+                        .text()
+                + (server.tuning().flag(Tunable.ENFORCE_QUOTA) ? "Quotas: enforced\n" : "Quotas: not enforced\n");
     }
 
     /** Programs look for the first line; people are told more. */

@@ -3,7 +3,7 @@ package io.paddock.server.admin;
 import java.util.OptionalLong;
 
 /**
- * Moves the leadership and the clients away from a server, so that an operator can work on it. Implemented by the runtime. Thread-safe; a
+ * Moves the leadership and the clients away from a server, so that an operator can work on it, and reloads its settings. Implemented by the runtime. Thread-safe; a
  * call blocks for a few seconds at most.
  */
 public interface Maintenance {
@@ -29,4 +29,7 @@ public interface Maintenance {
 
     /** Closes this percentage of the client connections, and returns the number of closed connections. */
     int shed(int percent) throws InterruptedException, MaintenanceFailure;
+
+    /** Reads {@code zoo.cfg} and {@code logback.xml} again. A dry run changes nothing, and neither does a file with an error. */
+    ReloadReport reload(boolean dryRun) throws MaintenanceFailure;
 }

@@ -18,6 +18,7 @@ public final class MaintenanceCommands {
 
     private static final String SERVER_ID = "server_id";
     private static final String PERCENTAGE = "percentage";
+    private static final String DRY_RUN = "dry_run";
 
     /** A command with valid parameters. */
     public interface Call {
@@ -44,13 +45,15 @@ public final class MaintenanceCommands {
                         .orElseThrow(() -> new IllegalArgumentException("Missing required parameter: " + PERCENTAGE)));
             case "drain" -> MaintenanceCommands::drain;
             case "undrain" -> MaintenanceCommands::undrain;
+            case "reload" -> reload(removeFlag(parameters, DRY_RUN));
             default -> throw new IllegalStateException(command + " is not a maintenance command");
         };
         // A misspelled server_id must not send the leadership to an arbitrary server.
         if (!parameters.isEmpty()) {
             throw new IllegalArgumentException("Unknown parameter \""
                     + parameters.keySet().iterator().next() + "\"; transfer_leadership takes " + SERVER_ID
-                    + ", shed_connections takes " + PERCENTAGE + ", and drain and undrain take none");
+                    + ", shed_connections takes " + PERCENTAGE + ", reload takes " + DRY_RUN
+                    + ", and drain and undrain take none");
         }
         return call;
     }
@@ -97,6 +100,38 @@ public final class MaintenanceCommands {
                             + (max == Long.MAX_VALUE ? "of 0 or more" : "between 0 and " + max));
         }
         return OptionalLong.of(value);
+    }
+
+    private static boolean removeFlag(Map<String, List<String>> parameters, String name) {
+        List<String> values = parameters.remove(name);
+        if (values != null && !values.equals(List.of("true")) && !values.equals(List.of("false"))) {
+            throw new IllegalArgumentException("Invalid " + name + " " + values + "; expected true or false, once");
+        }
+        return List.of("true").equals(values);
+    }
+
+    private static Call reload(boolean dryRun) {
+        return server -> {
+            ReloadReport report = server.reload(dryRun);
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put(DRY_RUN, dryRun);
+            fields.put(
+                    "changes",
+                    report.changes().stream().map(MaintenanceCommands::fields).toList());
+            fields.put("needs_restart", report.needsRestart());
+            fields.put("warnings", report.warnings());
+            return fields;
+        };
+    }
+
+    private static Map<String, Object> fields(ReloadReport.Change change) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("key", change.key());
+        fields.put("from", change.from());
+        fields.put("to", change.to());
+        fields.put("origin", change.origin());
+        fields.put("replaces_jmx", change.replacesJmx());
+        return fields;
     }
 
     private static Call transfer(OptionalLong successor) {

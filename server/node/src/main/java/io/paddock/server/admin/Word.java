@@ -23,7 +23,7 @@ public enum Word {
     STAT,
     /**
      * Epoch, leader and lag; the server's ID and the membership; the release, the AdminServer's port, the number and total latency of
-     * requests, a deleted data file, and whether the server is drained. On the leader, also the state of each follower and observer. Paddock only.
+     * requests, a deleted data file, and whether the server is drained or enforces quotas. On the leader, also the state of each follower and observer. Paddock only.
      */
     PEER,
     /**

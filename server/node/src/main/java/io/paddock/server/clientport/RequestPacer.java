@@ -51,7 +51,10 @@ final class RequestPacer {
      * @param connection null until the socket has been registered with the {@code SessionShard} of its event loop
      */
     boolean allows(Connection connection, ByteBuf frames) {
-        if (!rates.isLimited() || connection == null || connection.sessionId() == 0 || !channel.isActive()) {
+        if ((!waiting && !rates.isLimited())
+                || connection == null
+                || connection.sessionId() == 0
+                || !channel.isActive()) {
             return true;
         }
         if (!reserved && isRateLimited(frames)) {

@@ -21,8 +21,8 @@ public final class RequestRates {
     /** Bounds the work for a connection with thousands of identities. */
     private static final int IDENTITIES_MAX = 8;
 
-    private final long addressSlotNanos;
-    private final long identitySlotNanos;
+    private volatile long addressSlotNanos;
+    private volatile long identitySlotNanos;
     private final LongSupplier nanos;
 
     /** For each identity, the time at which its last reserved slot ends. An address is an identity of the scheme {@code ip}. */
@@ -32,10 +32,15 @@ public final class RequestRates {
 
     /** A rate of 0 or less means no limit. The clock must be monotonic. */
     public RequestRates(long perAddress, long perIdentity, LongSupplier nanos) {
-        this.addressSlotNanos = perAddress > 0 ? SECOND_NANOS / perAddress : 0;
-        this.identitySlotNanos = perIdentity > 0 ? SECOND_NANOS / perIdentity : 0;
+        use(perAddress, perIdentity);
         this.nanos = nanos;
         this.nextCleanupNanos = new AtomicLong(nanos.getAsLong());
+    }
+
+    /** Sets the rates for the next request of every connection. A request that already waits keeps its time slot. */
+    public void use(long perAddress, long perIdentity) {
+        addressSlotNanos = perAddress > 0 ? SECOND_NANOS / perAddress : 0;
+        identitySlotNanos = perIdentity > 0 ? SECOND_NANOS / perIdentity : 0;
     }
 
     boolean isLimited() {

@@ -12,6 +12,7 @@ import io.paddock.server.config.parse.StartFiles;
  */
 public record ServerConfig(
         String text,
+        ConfigSource source,
         StartFiles files,
         long serverId,
         ListenConfig listen,

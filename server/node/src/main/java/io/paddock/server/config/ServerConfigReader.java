@@ -41,7 +41,7 @@ public final class ServerConfigReader {
     }
 
     /** @param more count before those of the file */
-    private static ConfigResult read(Path file, List<Setting> more, Properties systemProperties) {
+    static ConfigResult read(Path file, List<Setting> more, Properties systemProperties) {
         String name = file.toString();
         List<Problem> problems = new ArrayList<>();
         if (!Files.exists(file)) {
@@ -60,8 +60,9 @@ public final class ServerConfigReader {
         List<Setting> entries = new ArrayList<>(PropertyLines.parse(text, name, problems));
         entries.addAll(more);
         Settings settings = new Settings(name, file, entries, systemProperties, problems);
+        Properties flags = ConfigSource.copyOf(systemProperties);
         exportProperties(settings.entries(), systemProperties);
-        return read(settings, problems, text);
+        return read(settings, problems, text, new ConfigSource(settings, more, flags, systemProperties, problems));
     }
 
     /** The configuration of a server that was given none: port 2181 on loopback, ticks of 2 s, data in that directory. */
@@ -96,7 +97,7 @@ public final class ServerConfigReader {
             entries.add(new Setting(keys.get(i), values.get(i), name, i + 1));
         }
         List<Problem> problems = new ArrayList<>();
-        return read(new Settings(name, null, entries, systemProperties, problems), problems, "");
+        return withoutFile(new Settings(name, null, entries, systemProperties, problems), problems);
     }
 
     /**
@@ -121,12 +122,16 @@ public final class ServerConfigReader {
         }
         List<Problem> problems = new ArrayList<>();
         exportProperties(entries, systemProperties);
-        return read(new Settings("configuration", null, entries, systemProperties, problems), problems, "");
+        return withoutFile(new Settings("configuration", null, entries, systemProperties, problems), problems);
     }
 
-    private static ConfigResult read(Settings settings, List<Problem> problems, String text) {
+    private static ConfigResult withoutFile(Settings settings, List<Problem> problems) {
+        return read(settings, problems, "", ConfigSource.withoutFile(settings));
+    }
+
+    private static ConfigResult read(Settings settings, List<Problem> problems, String text, ConfigSource source) {
         List<ListeningPort> ports = new ArrayList<>();
-        ServerConfig config = config(settings, text, ports);
+        ServerConfig config = config(settings, text, source, ports);
         for (Setting entry : settings.entries()) {
             checkEntry(settings, entry);
         }
@@ -139,7 +144,7 @@ public final class ServerConfigReader {
     }
 
     /** Reads every key that has an effect, and adds the ports that the server binds to the list. */
-    static ServerConfig config(Settings settings, String text, List<ListeningPort> ports) {
+    static ServerConfig config(Settings settings, String text, ConfigSource source, List<ListeningPort> ports) {
         checkClassNames(settings);
         Members members = Members.read(settings);
         MetricsConfig metrics = MetricsConfig.read(settings);
@@ -150,6 +155,7 @@ public final class ServerConfigReader {
         StorageConfig storage = StorageConfig.read(settings);
         ServerConfig config = new ServerConfig(
                 text,
+                source,
                 StartFiles.of(
                         settings,
                         members.ensemble() == null ? null : storage.dataDir().resolve(Members.ID_FILE)),

@@ -1,21 +1,45 @@
 package io.paddock.server.config;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 /**
- * The current value of each {@link Tunable}: the configured value, unless an operator has changed it since the start.
+ * The current value of each {@link Tunable}: the value of the start or the last reload, unless JMX has changed it since.
  * Immutable.
  */
 public final class Tuning {
 
     private final ServerConfig config;
+    private final Map<Tunable, Object> configured = new EnumMap<>(Tunable.class);
     private final Map<Tunable, Object> changed = new EnumMap<>(Tunable.class);
 
     /** Creates an instance that has the configured values. */
     public Tuning(ServerConfig config) {
         this.config = config;
+        for (Tunable setting : Tunable.values()) {
+            configured.put(setting, setting.configured(config));
+        }
+    }
+
+    /**
+     * Returns the values of a configuration that was read again. Default session timeouts follow the {@code tickTime} of the start. Throws
+     * an {@link IllegalArgumentException} if their minimum then exceeds their maximum.
+     */
+    public Tuning reloaded(ServerConfig read) {
+        Tuning next = new Tuning(config);
+        next.configured.replaceAll((setting, unused) -> setting.configured(read));
+        for (Tunable bound : List.of(Tunable.SESSION_TIMEOUT_MIN, Tunable.SESSION_TIMEOUT_MAX)) {
+            if (Integer.parseInt(read.source().text(bound.key().name())) == -1) {
+                next.configured.put(bound, meaningOfMinusOne(bound));
+            }
+        }
+        if (next.int32(Tunable.SESSION_TIMEOUT_MIN) > next.int32(Tunable.SESSION_TIMEOUT_MAX)) {
+            throw new IllegalArgumentException(
+                    "With the running tickTime, minSessionTimeout would be larger than maxSessionTimeout. Set both keys");
+        }
+        return next;
     }
 
     /**
@@ -28,6 +52,7 @@ public final class Tuning {
             throw refusal(setting, wanted, setting.expected());
         }
         Tuning next = new Tuning(config);
+        next.configured.putAll(configured);
         next.changed.putAll(changed);
         next.changed.put(setting, value);
         int min = next.int32(Tunable.SESSION_TIMEOUT_MIN);
@@ -58,7 +83,15 @@ public final class Tuning {
     }
 
     private Object value(Tunable setting) {
-        return changed.getOrDefault(setting, setting.configured(config));
+        return changed.getOrDefault(setting, configured.get(setting));
+    }
+
+    public String text(Tunable setting) {
+        return value(setting).toString();
+    }
+
+    public boolean isSetByJmx(Tunable setting) {
+        return changed.containsKey(setting);
     }
 
     public long int64(Tunable setting) {
@@ -79,7 +112,7 @@ public final class Tuning {
     }
 
     public ConnectionThrottleConfig connectionThrottle() {
-        ConnectionThrottleConfig configured = config.connectionThrottle();
+        ConnectionThrottleConfig weights = config.connectionThrottle();
         return new ConnectionThrottleConfig(
                 int32(Tunable.TOKENS),
                 int32(Tunable.TOKEN_FILL_TIME),
@@ -88,9 +121,9 @@ public final class Tuning {
                 share(Tunable.DROP_INCREASE),
                 share(Tunable.DROP_DECREASE),
                 share(Tunable.DECREASE_RATIO),
-                configured.weighted(),
-                configured.globalWeight(),
-                configured.renewWeight(),
-                configured.localWeight());
+                weights.weighted(),
+                weights.globalWeight(),
+                weights.renewWeight(),
+                weights.localWeight());
     }
 }

@@ -16,6 +16,9 @@ import io.paddock.server.runtime.logging.JsonLog;
 import io.paddock.server.runtime.logging.LogFallback;
 import io.paddock.server.runtime.logging.LogFormat;
 import io.paddock.server.runtime.logging.LogQueues;
+import io.paddock.server.runtime.logging.LogReload;
+import io.paddock.server.runtime.logging.LogbackReload;
+import io.paddock.server.runtime.logging.ZooKeeperLoggers;
 import io.paddock.server.runtime.monitoring.ContainerMemory;
 import io.paddock.server.runtime.scripts.CleanStop;
 import io.paddock.server.runtime.scripts.StartErrors;
@@ -213,6 +216,11 @@ public final class Main {
         ContainerMemory.checkInBackground();
         PaddockServer server = new PaddockServer(config, Main::onFatal);
         server.generateSessionSecretIfNew();
+        server.reloadLogsWith(
+                isLogback()
+                        ? new LogbackReload(LoggerFactory.getILoggerFactory())
+                        : audits -> LogReload.Plan.unchanged(
+                                "The log levels were not read, because the server does not use Logback"));
         try {
             server.start();
         } catch (UnavailableScheme | AuthSetupFailure e) {

@@ -17,6 +17,7 @@ import io.paddock.server.runtime.audit.AuditTrail;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.history.Database;
 import io.paddock.server.runtime.journal.SessionJournal;
+import io.paddock.server.runtime.logging.LogReload;
 import io.paddock.server.runtime.machine.Machine;
 import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerMaintenance;
@@ -79,6 +80,7 @@ public final class PaddockServer {
 
     private Runnable onModeChanged = () -> {};
     private boolean generatesSessionSecret;
+    private LogReload logs = LogReload.NONE;
 
     /** @param onFatal called after a fatal error, when the server has already stopped acknowledging writes */
     public PaddockServer(ServerConfig config, FatalHandler onFatal) {
@@ -185,7 +187,7 @@ public final class PaddockServer {
         runMode = RunMode.of(parts, recovered, access.rules(), reports);
         spaceLog.onLoaded(runMode.replica().space(), memory.heapBytes());
         runMode.onRoleChanged(onModeChanged);
-        maintenance = new ServerMaintenance(parts, runMode);
+        maintenance = new ServerMaintenance(parts, runMode, logs);
         monitoring = new Monitoring(parts, runMode, maintenance, access, subtrees, healthPorts);
         clients.prepare(monitoring.words());
         runMode.enter();
@@ -220,6 +222,11 @@ public final class PaddockServer {
     /** Lets a new standalone server generate a session secret. An embedded server does not. Call before the start. */
     public void generateSessionSecretIfNew() {
         generatesSessionSecret = true;
+    }
+
+    /** Lets a reload change the log levels of this process. Call before the start. */
+    void reloadLogsWith(LogReload reload) {
+        logs = reload;
     }
 
     /** Returns the server's components, for tests. Null before the start. */

@@ -294,7 +294,7 @@ class FourLetterWordsTest {
         for (String provider : List.of("", "metricsProvider.className=" + PROMETHEUS)) {
             String lines = "4lw.commands.whitelist=mntr\n4lw.mntr.paddockVersion=true\n" + provider;
             assertThat(words(read(lines, new Properties())).answer(Word.MNTR, 0))
-                    .contains("\tstandalone\nzk_paddock_version\t" + Version.paddock() + "\n");
+                    .contains("\tstandalone\nzk_paddock_version\t" + Version.paddock() + "\nQuotas: not enforced\n");
         }
     }
 
@@ -379,6 +379,7 @@ class FourLetterWordsTest {
             Server 5: observer, serves
             Release: %s
             Requests: 0 in 0 us
+            Quotas: not enforced
             """.formatted(Version.paddock()));
     }
 

@@ -57,7 +57,7 @@ class KeysTest {
         List<Problem> problems = new ArrayList<>();
         Settings settings =
                 new Settings("file", null, PropertyLines.parse(text, "file", problems), new Properties(), problems);
-        ServerConfigReader.config(settings, text, new ArrayList<>());
+        ServerConfigReader.config(settings, text, null, new ArrayList<>());
         assertThat(Keys.all())
                 .filteredOn(key -> key.meaning() == null)
                 .allSatisfy(

@@ -6,6 +6,7 @@ import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.admin.Word;
 import io.paddock.server.config.ExitCode;
+import io.paddock.server.config.Tunable;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Key.Scope;
 import io.paddock.server.config.keys.Keys;
@@ -74,6 +75,11 @@ final class ReferencePage {
         for (Scope scope : Scope.values()) {
             page.append("- **" + setIn(scope) + "**: " + scopes.description(scope) + "\n");
         }
+        page.append(
+                "- **reload**: [`paddock reload`](maintenance.md#change-limits-without-a-restart) applies a change in"
+                        + " `zoo.cfg`. The other keys need a restart.\n");
+        page.append(
+                "- **JMX**: this [attribute](monitoring.md#jmx) changes the value until the next restart or reload.\n");
     }
 
     private void addSections(Class<?> type, Cells cells, String... columns)
@@ -142,7 +148,14 @@ final class ReferencePage {
 
     private static List<String> key(String constant) throws ReflectiveOperationException {
         Key key = (Key) Keys.class.getField(constant).get(null);
-        return List.of(names(key), value(key.fallback()), setIn(key.scope()));
+        return List.of(names(key), value(key.fallback()), setIn(key.scope()) + atRunTime(key));
+    }
+
+    private static String atRunTime(Key key) {
+        return Stream.of(Tunable.values())
+                .filter(setting -> setting.key().equals(key))
+                .map(setting -> ", reload" + (setting.attribute() == null ? "" : ", JMX " + code(setting.attribute())))
+                .collect(joining());
     }
 
     private static String setIn(Scope scope) {

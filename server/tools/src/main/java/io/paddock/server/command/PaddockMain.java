@@ -11,6 +11,7 @@ import io.paddock.server.command.local.InitCommand;
 import io.paddock.server.command.local.PurgeCommand;
 import io.paddock.server.command.member.MaintenanceCommand;
 import io.paddock.server.command.member.MemberCommand;
+import io.paddock.server.command.member.ReloadCommand;
 import io.paddock.server.command.recover.RecoverCommand;
 import io.paddock.server.command.scripts.ScriptCommands;
 import io.paddock.server.command.session.SessionCommand;
@@ -56,6 +57,7 @@ public final class PaddockMain {
             MaintenanceCommand.Undrain.class,
             MaintenanceCommand.Transfer.class,
             MaintenanceCommand.Shed.class,
+            ReloadCommand.class,
             MemberCommand.class,
             DoctorCommand.class,
             BackupCommand.class,

@@ -27,6 +27,7 @@ import io.paddock.server.zab.wire.Proposal;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * The leader's desk: everything that changes state passes here, in one order. It decides about sessions in the same step in
@@ -58,8 +59,7 @@ public final class Sequencer {
 
     private final Leading leading;
     private final boolean alone;
-    /** Where there may be followers. */
-    private final boolean enforcesQuotas;
+    private final BooleanSupplier enforcesQuotas;
 
     private final EnsembleEffects effects;
     private final StepTime time;
@@ -109,7 +109,7 @@ public final class Sequencer {
             long timeMs) {
         this.leading = leading;
         this.alone = alone;
-        this.enforcesQuotas = !alone && prepareOptions.enforceQuota();
+        this.enforcesQuotas = prepareOptions.enforceQuota();
         this.effects = effects;
         this.time = time;
         this.timeMs = timeMs;
@@ -237,7 +237,7 @@ public final class Sequencer {
     private void propose(LoggedTxn txn) {
         Proposal proposal = alone ? Proposal.forLogOnly(txn) : Proposal.of(txn);
         proposedBytes += proposal.bytes();
-        if (enforcesQuotas && changesQuota(txn.txn())) {
+        if (!alone && enforcesQuotas.getAsBoolean() && changesQuota(txn.txn())) {
             leading.commitsNextFirst(); // Limits are those of the tree.
         }
         leading.onProposed(proposal, time.memberMs(), effects);

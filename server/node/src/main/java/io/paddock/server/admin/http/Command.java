@@ -43,6 +43,7 @@ enum Command {
     HISTORY,
     HISTORY_EXPORT,
     LARGEST_SUBTREES,
+    RELOAD,
     SESSION_JOURNAL,
     SESSIONS,
     SHED_CONNECTIONS("shed"),
@@ -93,9 +94,13 @@ enum Command {
         return this == HISTORY || this == HISTORY_EXPORT;
     }
 
-    /** Whether the command moves the leadership or clients. These commands require POST. */
+    /** Whether the command moves the leadership or clients, or reloads settings. These commands require POST. */
     boolean isMaintenance() {
-        return this == DRAIN || this == SHED_CONNECTIONS || this == TRANSFER_LEADERSHIP || this == UNDRAIN;
+        return this == DRAIN
+                || this == RELOAD
+                || this == SHED_CONNECTIONS
+                || this == TRANSFER_LEADERSHIP
+                || this == UNDRAIN;
     }
 
     /** Whether the command shows the identities of clients. Only an operator may run such a command. */
@@ -133,6 +138,7 @@ enum Command {
             case CHALLENGE,
                     ENVIRONMENT,
                     GET_TRACE_MASK,
+                    RELOAD,
                     SESSION_JOURNAL,
                     SESSIONS,
                     SET_TRACE_MASK,

@@ -108,6 +108,7 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
                     HISTORY,
                     HISTORY_EXPORT,
                     LARGEST_SUBTREES,
+                    RELOAD,
                     RESTORE,
                     SHED_CONNECTIONS,
                     SNAPSHOT,

@@ -112,6 +112,9 @@ final class ServerBeans {
     private void addTunables(Bean bean) {
         for (Tunable setting : Tunable.values()) {
             String name = setting.attribute();
+            if (name == null) {
+                continue;
+            }
             switch (setting.kind()) {
                 case WHOLE_NUMBER -> bean.int32(name, () -> server.tuning().int32(setting));
                 case SHARE -> bean.real(name, () -> server.tuning().share(setting));

@@ -61,7 +61,7 @@ public record Problem(Severity severity, Setting at, String text, String expecte
             line.append(expected == null ? "" : "expected " + expected);
             line.append(')');
         }
-        return line.toString();
+        return at == null ? line.toString() : at.hideJoinedSecret(line.toString());
     }
 
     @Override

@@ -36,6 +36,20 @@ public record Setting(String key, String value, String source, int line) {
         return new Setting(name, value, COMMAND_LINE, 0);
     }
 
+    public boolean isSystemProperty() {
+        return source.equals(COMMAND_LINE);
+    }
+
+    /** A backslash at the end of a line joins the next line to the value. Hides that line's secret in a text that quotes the value. */
+    String hideJoinedSecret(String text) {
+        int end = value == null ? 0 : value.indexOf('=') + 1;
+        if (end == 0 || !isSecret(value.substring(0, end))) {
+            return text;
+        }
+        String hidden = visible(value.substring(0, end)) + HIDDEN;
+        return text.replace(value, hidden).replace(visible(value), hidden);
+    }
+
     String where() {
         if (source.equals(COMMAND_LINE)) {
             return COMMAND_LINE + key;

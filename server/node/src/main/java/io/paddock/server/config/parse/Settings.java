@@ -47,7 +47,7 @@ public final class Settings {
     }
 
     /** Returns the same settings, whose use does not count for {@link #wasAsked}. */
-    Settings copy() {
+    public Settings copy() {
         return new Settings(file, path, entries.values(), systemProperties, problems);
     }
 

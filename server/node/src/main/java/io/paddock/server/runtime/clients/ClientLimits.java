@@ -144,6 +144,7 @@ final class ClientLimits {
      */
     void use(Tuning next) {
         tuning = next;
+        requestRates.use(next.int64(Tunable.ADDRESS_RATE), next.int64(Tunable.IDENTITY_RATE));
         connectionThrottle.use(next.connectionThrottle());
         int threshold = next.int32(Tunable.LARGE_REQUEST_THRESHOLD);
         largeRequests.set(threshold <= 0 ? Integer.MAX_VALUE : threshold, next.int64(Tunable.LARGE_REQUESTS_BYTES));

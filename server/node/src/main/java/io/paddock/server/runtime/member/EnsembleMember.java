@@ -82,7 +82,7 @@ final class EnsembleMember implements RunMode {
         this.replica = new Replica(
                 recovered.tree(),
                 acls,
-                CoreSettings.prepare(config, parts.memory()),
+                parts.prepareOptions(),
                 CoreSettings.replica(config, parts.clients().passwords()),
                 self,
                 election,

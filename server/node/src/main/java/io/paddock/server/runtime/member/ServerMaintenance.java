@@ -3,8 +3,10 @@ package io.paddock.server.runtime.member;
 import io.paddock.server.admin.Maintenance;
 import io.paddock.server.admin.MaintenanceFailure;
 import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.ReloadReport;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.runtime.clients.ClientService;
+import io.paddock.server.runtime.logging.LogReload;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.serving.Handover;
 import io.paddock.server.serving.MaintenanceTask;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Transfers the leadership and closes client connections gradually, for an operator's command or before a stop. Each operation is a
- * {@link MaintenanceTask}, which runs on the calling thread. Any thread may call this class.
+ * {@link MaintenanceTask}, which runs on the calling thread. A reload goes to {@link ConfigReload}. Any thread may call this class.
  */
 public final class ServerMaintenance implements Maintenance {
 
@@ -33,12 +35,14 @@ public final class ServerMaintenance implements Maintenance {
     private final ReplicaThread replicaThread;
     private final ClientService clients;
     private final RunMode runMode;
+    private final ConfigReload reload;
 
     /** The commands whose leadership transfer is in progress. Accessed only by the replica thread. */
     private final List<Command> handingOver = new ArrayList<>();
 
     /** Call before the replica thread starts. */
-    public ServerMaintenance(ServerParts parts, RunMode runMode) {
+    public ServerMaintenance(ServerParts parts, RunMode runMode, LogReload logs) {
+        this.reload = new ConfigReload(parts, runMode.member(), logs);
         this.config = parts.config();
         this.replicaThread = parts.replicaThread();
         this.clients = parts.clients();
@@ -97,6 +101,11 @@ public final class ServerMaintenance implements Maintenance {
     @Override
     public int shed(int percent) throws InterruptedException, MaintenanceFailure {
         return new Command().run(task -> task.shed(percent, nowMs())).closed();
+    }
+
+    @Override
+    public ReloadReport reload(boolean dryRun) throws MaintenanceFailure {
+        return reload.run(dryRun);
     }
 
     private static long nowMs() {

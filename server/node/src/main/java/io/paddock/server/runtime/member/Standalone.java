@@ -51,7 +51,7 @@ final class Standalone implements RunMode {
         return Replica.standalone(
                 tree,
                 acls,
-                CoreSettings.prepare(parts.config(), parts.memory()),
+                parts.prepareOptions(),
                 CoreSettings.replica(parts.config(), parts.clients().passwords()),
                 this::append,
                 listener,

@@ -94,11 +94,12 @@ final class ServerState implements ServerView {
     }
 
     @Override
-    public synchronized void tune(Tunable setting, Object value) {
-        Tuning next = server.clients().tuning().with(setting, value);
-        server.clients().tune(next);
-        server.database().logThread().limitBatches(next.int32(Tunable.BATCH_SIZE));
-        LOG.info("{} was set to {} through JMX; the change lasts until the next restart", setting.attribute(), value);
+    public void tune(Tunable setting, Object value) {
+        server.retune(now -> now.with(setting, value));
+        LOG.info(
+                "{} was set to {} through JMX; the change lasts until the next restart or reload",
+                setting.attribute(),
+                value);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.runtime.logging.DroppedLines;
+import io.paddock.server.runtime.logging.LogbackDryRun;
 import io.paddock.server.runtime.logging.SkippedElements;
 import io.paddock.server.storage.recovery.DataDirs;
 import java.io.File;

@@ -149,9 +149,11 @@ class StandaloneBeansTest {
         List<String> there = writable(apache);
 
         assertThat(here).hasSize(18).isSubsetOf(there);
-        assertThat(Path.of(System.getProperty("paddock.root"), "docs/operations/monitoring.md"))
+        Path docs = Path.of(System.getProperty("paddock.root"), "docs");
+        assertThat(docs.resolve("operations/reference.md")).content().contains(here);
+        assertThat(docs.resolve("internals/admin-interfaces.md"))
                 .content()
-                .contains(there);
+                .contains(there.stream().filter(name -> !here.contains(name)).toList());
     }
 
     private static List<String> writable(ServerProcess process) throws IOException, JMException {

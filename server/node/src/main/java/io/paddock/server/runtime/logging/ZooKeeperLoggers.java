@@ -1,8 +1,7 @@
-package io.paddock.server.runtime;
+package io.paddock.server.runtime.logging;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import io.paddock.server.runtime.logging.Reloads;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.ILoggerFactory;

@@ -1,4 +1,4 @@
-package io.paddock.server.runtime;
+package io.paddock.server.runtime.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

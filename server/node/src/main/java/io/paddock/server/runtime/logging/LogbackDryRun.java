@@ -1,4 +1,4 @@
-package io.paddock.server.doctor.installation;
+package io.paddock.server.runtime.logging;
 
 import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.LoggerContext;
@@ -38,8 +38,6 @@ import ch.qos.logback.core.model.processor.conditional.ByPropertiesConditionMode
 import ch.qos.logback.core.spi.ContextAwarePropertyContainer;
 import ch.qos.logback.core.spi.PropertyDefiner;
 import ch.qos.logback.core.status.Status;
-import io.paddock.server.runtime.ZooKeeperLoggers;
-import io.paddock.server.runtime.logging.SkippedElements;
 import java.io.File;
 import java.net.URL;
 import java.util.ArrayList;
@@ -51,11 +49,11 @@ import java.util.regex.Pattern;
 import org.slf4j.event.Level;
 
 /**
- * Lets Logback apply a {@code logback.xml} to a separate logger context, so that the doctor need not reimplement Logback's rules for
+ * Lets Logback apply a {@code logback.xml} to a separate logger context, so that the doctor and a reload need not reimplement Logback's rules for
  * variables, includes, conditions and references. It writes no file, fetches no URL and runs none of the operator's classes: each appender
  * is replaced by a stub that discards its output. Used once, by one thread.
  */
-final class LogbackDryRun {
+public final class LogbackDryRun {
 
     /** The elements that Logback's parser gets rules for. Other elements could have side effects, and are ignored as unknown. */
     private static final Pattern KNOWN_TAGS = Pattern.compile(
@@ -84,7 +82,7 @@ final class LogbackDryRun {
      * @param resources finds a file on the server's class path, or returns null
      * @throws JoranException if the file is unreadable or not XML
      */
-    static LogbackDryRun of(File file, Map<String, String> properties, Function<String, File> resources)
+    public static LogbackDryRun of(File file, Map<String, String> properties, Function<String, File> resources)
             throws JoranException {
         LogbackDryRun run = new LogbackDryRun(resources);
         properties.forEach(run.loggers::putProperty);
@@ -97,39 +95,44 @@ final class LogbackDryRun {
         return run;
     }
 
-    List<String> skipped() {
+    /** The loggers, with the levels of the file. */
+    LoggerContext loggers() {
+        return loggers;
+    }
+
+    public List<String> skipped() {
         return SkippedElements.find(loggers, statuses);
     }
 
     /** Returns true if the logger's lines of this level would reach no appender. */
-    boolean isUnwritten(String logger, Level level) {
+    public boolean isUnwritten(String logger, Level level) {
         loggers.getLogger(logger).atLevel(level).log("A stub discards this line");
         return loggers.getObject(logger) == null;
     }
 
     /** The file's elements, with those of included files. Logback has marked the elements that it skips. */
-    Model elements() {
+    public Model elements() {
         return interpretation().getTopModel();
     }
 
     /** Returns the elements that could change the result, but were skipped because they need the network or one of the operator's classes. */
-    List<Model> unevaluated() {
+    public List<Model> unevaluated() {
         return List.copyOf(unevaluated);
     }
 
-    boolean isUsed(AppenderModel element) {
+    public boolean isUsed(AppenderModel element) {
         Map<?, ?> appenders = (Map<?, ?>) interpretation().getObjectMap().get(JoranConstants.APPENDER_BAG);
         return appenders.get(value(element.getName())) instanceof Appender<?> stub
                 && SkippedElements.isUsed(loggers, stub);
     }
 
     /** Returns the text with its variables substituted. */
-    String value(String text) {
+    public String value(String text) {
         return text == null ? "" : interpretation().subst(text.strip());
     }
 
     /** Returns an empty string if the element names no class. */
-    String className(ComponentModel element) {
+    public String className(ComponentModel element) {
         return interpretation().getImport(value(element.getClassName()));
     }
 
