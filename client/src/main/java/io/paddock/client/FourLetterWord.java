@@ -52,8 +52,12 @@ public final class FourLetterWord {
      * properties {@code zookeeper.ssl.*} name.
      */
     public static String askOverTls(String host, int port, String word) throws IOException {
-        Tls stores = Tls.ofProperties(System.getProperties()).withoutNameCheck();
-        return ask(host, port, word, LIMIT, stores.context().sslContext());
+        return askOverTls(host, port, word, Tls.ofProperties(System.getProperties()));
+    }
+
+    /** As {@link #askOverTls(String, int, String)}, with these stores. */
+    public static String askOverTls(String host, int port, String word, Tls stores) throws IOException {
+        return ask(host, port, word, LIMIT, stores.withoutNameCheck().context().sslContext());
     }
 
     /**

@@ -3,10 +3,12 @@ package io.paddock.client.cli.connection;
 import io.paddock.client.Client;
 import io.paddock.client.ClientBuilder;
 import io.paddock.client.ClientException;
+import io.paddock.client.FourLetterWord;
 import io.paddock.client.SessionInfo;
 import io.paddock.client.SessionState;
 import io.paddock.client.cli.output.Output;
 import io.paddock.common.tls.TlsProblem;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -193,6 +195,26 @@ public final class Connection {
         } else {
             client.close();
         }
+    }
+
+    /** Returns the connected server's response to {@code peer}. It is empty if the server runs ZooKeeper or does not respond. */
+    public String describeServer() {
+        InetSocketAddress server = client.session().map(SessionInfo::server).orElse(null);
+        try {
+            // ZooKeeper would log a command that it does not know as a corrupt request.
+            return server != null
+                            && ask(server, "srvr").contains(ShellBuild.read().revision())
+                    ? ask(server, "peer")
+                    : "";
+        } catch (IOException noResponse) {
+            return "";
+        }
+    }
+
+    private String ask(InetSocketAddress server, String command) throws IOException {
+        return settings.tls() == null
+                ? FourLetterWord.ask(server.getHostString(), server.getPort(), command)
+                : FourLetterWord.askOverTls(server.getHostString(), server.getPort(), command, settings.tls());
     }
 
     private String serverOrNull() {

@@ -60,6 +60,23 @@ public final class SetQuotaCommand implements Command {
         }
         PathCheck.valid(QuotaPaths.folder(path));
         set(in, path, option, limit);
+        if (option.equals("N") || option.equals("B")) {
+            warnUnlessEnforced(in);
+        }
+    }
+
+    /** Leaves standard output and the exit code as in ZooKeeper, because scripts parse them. */
+    private static void warnUnlessEnforced(Invocation in) {
+        String server = in.connection().describeServer();
+        if (server.contains("\nQuotas: not enforced\n")) {
+            in.output()
+                    .error("[Warning]: the quota is stored, but this server does not enforce hard quotas."
+                            + " Set enforceQuota=true on all servers, and run paddock reload.");
+        } else if (!server.contains("\nQuotas: enforced\n")) {
+            in.output()
+                    .hint(
+                            "A hard quota needs enforceQuota=true on all servers. This server does not report that setting.");
+        }
     }
 
     private static void set(Invocation in, String path, String option, long limit)

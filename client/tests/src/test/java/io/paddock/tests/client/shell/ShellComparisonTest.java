@@ -242,7 +242,9 @@ class ShellComparisonTest {
     }
 
     private ServerProcess start(String name) throws IOException {
-        return ServerSetup.of(Installation.paddock(), folder.resolve(name)).start();
+        return ServerSetup.of(Installation.paddock(), folder.resolve(name))
+                .config("enforceQuota", "true") // Otherwise setquota adds a warning.
+                .start();
     }
 
     @AfterEach
