@@ -294,7 +294,7 @@ class FourLetterWordsTest {
         for (String provider : List.of("", "metricsProvider.className=" + PROMETHEUS)) {
             String lines = "4lw.commands.whitelist=mntr\n4lw.mntr.paddockVersion=true\n" + provider;
             assertThat(words(read(lines, new Properties())).answer(Word.MNTR, 0))
-                    .contains("\tstandalone\nzk_paddock_version\t" + Version.paddock() + "\nQuotas: not enforced\n");
+                    .contains("\tstandalone\nzk_paddock_version\t" + Version.paddock() + "\n");
         }
     }
 
@@ -325,7 +325,8 @@ class FourLetterWordsTest {
             case GTMK -> assertThat(answer).isEqualTo("306");
             case STMK -> assertThat(answer).isEqualTo("18");
             case HASH -> assertThat(answer).isEqualTo(sentence);
-            case PEER -> assertThat(answer).isEqualTo(sentence + "\nRelease: " + Version.paddock() + "\n");
+            case PEER ->
+                assertThat(answer).isEqualTo(sentence + "\nRelease: " + Version.paddock() + "\nQuotas: not enforced\n");
             default -> assertThat(answer).isEqualTo(sentence + "\n");
         }
     }

@@ -74,7 +74,9 @@ record ConfigReload(ServerParts server, MemberView member, LogReload logs) {
         for (Problem problem : result.problems()) {
             if (problem.severity().refuses() || isInvalidTunable(problem)) {
                 errors.add(problem.sentence());
-            } else if (problem.severity() != Severity.INFO && !started.had(problem)) {
+            } else if (problem.severity() != Severity.INFO
+                    && problem.kind() != Problem.Kind.VOTER_COUNT // A reconfiguration may have changed the number.
+                    && !started.had(problem)) {
                 warnings.add(problem.sentence());
             }
         }
