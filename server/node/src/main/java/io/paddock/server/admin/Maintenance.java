@@ -1,5 +1,6 @@
 package io.paddock.server.admin;
 
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -14,6 +15,23 @@ public interface Maintenance {
      * @param transferFailure why the server could not transfer its leadership; null if it did, or was not the leader
      */
     record Drained(int connectionsClosed, String transferFailure) {}
+
+    /**
+     * What a reload has changed on one server, or would change in a dry run.
+     *
+     * @param needsRestart the names of the changed settings that only a start applies. It has no values, because they may be secrets
+     */
+    record ReloadReport(List<Change> changes, List<String> needsRestart, List<String> warnings) {
+
+        /**
+         * One value that changes.
+         *
+         * @param key a key of {@code zoo.cfg}, or {@code logger} and a logger's name
+         * @param origin where the new value is set: {@code file}, {@code system property} or {@code default}
+         * @param replacesJmx true if the old value was set through JMX
+         */
+        public record Change(String key, String from, String to, String origin, boolean replacesJmx) {}
+    }
 
     /**
      * Transfers the leadership, and returns the id of the new leader. If {@code successor} is empty, the leader chooses the first follower

@@ -2,6 +2,7 @@ package io.paddock.server.admin;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.paddock.server.admin.Maintenance.ReloadReport;
 import io.paddock.server.json.Jackson;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.logging;
 
+import io.paddock.server.admin.Maintenance.ReloadReport;
 import io.paddock.server.admin.MaintenanceFailure;
-import io.paddock.server.admin.ReloadReport;
 import java.util.List;
 
 /** Reads the log levels again. The interface hides Logback's classes, which are missing if an operator has replaced that library. */

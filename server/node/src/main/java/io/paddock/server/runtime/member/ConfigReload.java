@@ -1,9 +1,9 @@
 package io.paddock.server.runtime.member;
 
+import io.paddock.server.admin.Maintenance.ReloadReport;
+import io.paddock.server.admin.Maintenance.ReloadReport.Change;
 import io.paddock.server.admin.MaintenanceFailure;
 import io.paddock.server.admin.MemberView;
-import io.paddock.server.admin.ReloadReport;
-import io.paddock.server.admin.ReloadReport.Change;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ConfigSource;
 import io.paddock.server.config.ServerConfig;

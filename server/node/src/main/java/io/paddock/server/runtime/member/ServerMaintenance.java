@@ -1,9 +1,9 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.admin.Maintenance;
+import io.paddock.server.admin.Maintenance.ReloadReport;
 import io.paddock.server.admin.MaintenanceFailure;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ReloadReport;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.logging.LogReload;
