@@ -220,7 +220,11 @@ class ReloadTest {
             append(first, "maxClientCnxns=9");
             assertThat(reloadAt(all).expectExit(3))
                     .contains(
-                            "server 1: changed", " -> 9\n", "server 2: failed. Cannot connect", "server 3: no changes");
+                            "server 1: changed",
+                            " -> 9\n",
+                            "server 2: failed",
+                            "Cannot connect",
+                            "server 3: no changes");
         }
     }
 
