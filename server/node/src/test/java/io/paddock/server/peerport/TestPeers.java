@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** Peer ports of one ensemble on free ports of the loopback address. Owned by the test, which closes it. */
 public final class TestPeers implements AutoCloseable {
@@ -68,11 +69,17 @@ public final class TestPeers implements AutoCloseable {
         return this;
     }
 
-    /** The same ports at another host. */
-    public TestPeers named(long sid, String host) {
-        Peer.Address address = new Peer.Address(host, quorumPort(sid), electionPort(sid));
-        peers.put(sid, new Peer(sid, List.of(address), true, null));
+    /** The same ports at other hosts. */
+    public TestPeers named(long sid, String... hosts) {
+        List<Peer.Address> addresses = Stream.of(hosts)
+                .map(host -> new Peer.Address(host, quorumPort(sid), electionPort(sid)))
+                .toList();
+        peers.put(sid, new Peer(sid, addresses, true, null));
         return this;
+    }
+
+    public Ensemble ensemble() {
+        return Ensemble.majority(0, peers.values());
     }
 
     public TestPeers identifyMsMax(int newIdentifyMsMax) {
@@ -137,7 +144,7 @@ public final class TestPeers implements AutoCloseable {
         PeerPort port = new PeerPort(
                 new PeerPortOptions(
                         sid,
-                        Ensemble.majority(0, peers.values()),
+                        ensemble(),
                         2_000,
                         10,
                         5,

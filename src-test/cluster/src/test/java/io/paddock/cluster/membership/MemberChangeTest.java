@@ -131,6 +131,27 @@ class MemberChangeTest {
         }
     }
 
+    @Test
+    void aServerKeepsItsThreePortsWhenOnlyTheirHostChanges() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.of(
+                directory,
+                List.of(Installation.paddock(), Installation.paddock()),
+                0,
+                setup -> setup.reconfigurable().keepConfiguration())) {
+            ensemble.start(LIMIT);
+            long sid = ensemble.leader();
+            String line = ensemble.memberLine(sid, "participant").replace("127.0.0.1", "localhost");
+            for (String clientHost : List.of("localhost", "0.0.0.0", "localhost")) {
+                reconfigure(ensemble, List.of(line.replaceFirst(";.*:", ";" + clientHost + ":")), List.of());
+            }
+            ensemble.server(3 - sid).kill();
+            ensemble.server(3 - sid).begin();
+            ensemble.awaitServing(3 - sid, LIMIT);
+            ensemble.awaitServing(sid, LIMIT);
+            assertThat(ensemble.server(sid).log()).doesNotContain("in use", "Cannot bind");
+        }
+    }
+
     /** No other voter can take over, so the leader must move its open quorum port. */
     @Test
     void aLeaderThatRemainsAloneAcceptsServersOnItsNewQuorumPort() throws Exception {

@@ -16,6 +16,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -43,7 +46,7 @@ final class ElectionListeners {
     private final Supplier<ServerBootstrap> acceptor;
 
     /** The bound sockets. An address change replaces the list itself, which cancels the retries for the old list. */
-    private List<Channel> bound = new ArrayList<>();
+    private volatile List<Channel> bound = new CopyOnWriteArrayList<>();
 
     /**
      * The addresses to listen on. When they change, a running {@link #open} stops retrying. Written by the event loop, or before the start.
@@ -71,58 +74,106 @@ final class ElectionListeners {
      * options allow. A host name that does not resolve is retried without limit.
      */
     void open(List<Endpoint> own) throws IOException, InterruptedException {
-        List<Endpoint> endpoints = options.quorumListenOnAllIps() ? Endpoint.onePerPort(own) : own;
-        List<Channel> newSockets = new ArrayList<>();
         Map<Endpoint, IOException> missing = new LinkedHashMap<>();
+        int failedBinds = 0;
+        for (int attempts = 0; !tryOpen(own, missing); attempts++) {
+            Endpoint unknown = unknownHost(missing);
+            if (unknown == null) {
+                giveUpOrWarn(missing.values().iterator().next(), failedBinds++);
+            } else if (attempts % ATTEMPTS_PER_DNS_WARNING == 0) {
+                LOG.warn(
+                        "DNS lookup failed: the host {} of this server is unknown, so it cannot listen on {}; retrying every second. Correct server.{} or the DNS record.",
+                        unknown.host(),
+                        unknown,
+                        options.sid());
+            }
+            TimeUnit.MILLISECONDS.sleep(RETRY_MS);
+        }
+    }
+
+    /**
+     * Returns false if these addresses are still wanted, and none of them could be bound. Attempts run one at a time, so that each knows all
+     * sockets of this server.
+     */
+    private synchronized boolean tryOpen(List<Endpoint> own, Map<Endpoint, IOException> missing)
+            throws InterruptedException {
+        if (!own.equals(wanted)) {
+            return true;
+        }
+        missing.clear();
+        List<Channel> newSockets = new CopyOnWriteArrayList<>();
         try {
-            int failedBinds = 0;
-            for (int attempts = 0; own.equals(wanted) && !tryBind(endpoints, newSockets, missing); attempts++) {
-                Endpoint unknown = unknownHost(missing);
-                if (unknown == null) {
-                    giveUpOrWarn(missing.values().iterator().next(), failedBinds++);
-                } else if (attempts % ATTEMPTS_PER_DNS_WARNING == 0) {
-                    LOG.warn(
-                            "DNS lookup failed: the host {} of this server is unknown, so it cannot listen on {}; retrying every second. Correct server.{} or the DNS record.",
-                            unknown.host(),
-                            unknown,
-                            options.sid());
+            for (Endpoint endpoint : options.quorumListenOnAllIps() ? Endpoint.onePerPort(own) : own) {
+                try {
+                    listenOn(endpoint, newSockets);
+                } catch (IOException e) {
+                    missing.put(endpoint, e);
                 }
-                TimeUnit.MILLISECONDS.sleep(RETRY_MS);
             }
         } catch (InterruptedException e) {
             closeAll(newSockets);
             throw e;
         }
-        sockets.execute(() -> {
-            if (closed || newSockets.isEmpty() || !own.equals(wanted)) {
-                closeAll(newSockets);
-                return;
-            }
-            closeAll(bound);
-            bound = newSockets;
-            connector.remember(own); // Caches the DNS results for binding the quorum port later.
-            missing.forEach((endpoint, cause) -> {
-                LOG.warn(
-                        "Continuing without election address {}; retrying every second: {}",
-                        endpoint,
-                        cause.getMessage());
-                bindLater(endpoint, newSockets);
-            });
+        if (newSockets.isEmpty()) {
+            return missing.isEmpty();
+        }
+        CountDownLatch replaced = new CountDownLatch(1);
+        if (sockets.execute(() -> {
+            replaceSockets(own, newSockets, missing);
+            replaced.countDown();
+        })) {
+            replaced.await();
+        }
+        return true;
+    }
+
+    private void replaceSockets(List<Endpoint> own, List<Channel> newSockets, Map<Endpoint, IOException> missing) {
+        if (closed) {
+            closeAll(newSockets);
+            return;
+        }
+        closeAll(bound.stream().filter(old -> !newSockets.contains(old)).toList());
+        bound = newSockets;
+        newSockets.forEach(ElectionListeners::logOpened);
+        connector.remember(own); // Caches the DNS results for binding the quorum port later.
+        missing.forEach((endpoint, cause) -> {
+            LOG.warn("Continuing without election address {}; retrying every second: {}", endpoint, cause.getMessage());
+            bindLater(endpoint, newSockets);
         });
     }
 
-    /** Returns true if at least one endpoint was bound, or if there are no endpoints. */
-    private boolean tryBind(List<Endpoint> endpoints, List<Channel> newSockets, Map<Endpoint, IOException> missing)
-            throws InterruptedException {
-        missing.clear();
-        for (Endpoint endpoint : endpoints) {
-            try {
-                newSockets.add(bind(endpoint, addressOf(endpoint)));
-            } catch (IOException e) {
-                missing.put(endpoint, e);
+    /** Different hosts in the {@code server.N} line can mean the same address, so an open socket is used if there is one. */
+    private void listenOn(Endpoint endpoint, List<Channel> newSockets) throws IOException, InterruptedException {
+        InetSocketAddress address = addressOf(endpoint);
+        if (Sockets.listenerFor(address, newSockets).isEmpty()) {
+            Optional<Channel> open = Sockets.listenerFor(address, bound);
+            newSockets.add(open.isPresent() ? open.get() : bindInPlaceOfOldSockets(endpoint, address));
+        }
+    }
+
+    /** A wildcard address can be bound only after the other sockets on its port have closed. They reopen if the bind fails. */
+    private Channel bindInPlaceOfOldSockets(Endpoint endpoint, InetSocketAddress address)
+            throws IOException, InterruptedException {
+        List<InetSocketAddress> displaced = new ArrayList<>();
+        for (Channel old : List.copyOf(bound)) {
+            if (old.localAddress() instanceof InetSocketAddress at && Sockets.covers(address, at)) {
+                displaced.add(at);
+                bound.remove(old);
+                old.close().await();
+                CountDownLatch released = new CountDownLatch(1);
+                sockets.afterNextLook(
+                        released::countDown); // Java releases a closed port only when the loop polls again.
+                released.await();
             }
         }
-        return !newSockets.isEmpty() || endpoints.isEmpty();
+        try {
+            return bind(endpoint, address);
+        } catch (IOException e) {
+            for (InetSocketAddress at : displaced) {
+                bound.add(bind(new Endpoint(at.getHostString(), at.getPort()), at));
+            }
+            throw e;
+        }
     }
 
     private InetSocketAddress addressOf(Endpoint endpoint) throws UnknownHostException {
@@ -157,12 +208,11 @@ final class ElectionListeners {
                                     address, binding.cause(), key, BindFailure.changeServerLine(options.sid())),
                     binding.cause());
         }
-        return logOpened(binding.channel());
+        return binding.channel();
     }
 
-    private static Channel logOpened(Channel channel) {
+    private static void logOpened(Channel channel) {
         LOG.info("Election port {} is open", channel.localAddress());
-        return channel;
     }
 
     private void bindLater(Endpoint endpoint, List<Channel> socketList) {
@@ -181,12 +231,13 @@ final class ElectionListeners {
     }
 
     private void bindAgain(Endpoint endpoint, InetSocketAddress address, List<Channel> socketList) {
-        if (!isWanted(socketList)) {
+        if (!isWanted(socketList) || Sockets.listenerFor(address, bound).isPresent()) {
             return;
         }
         Sockets.bind(acceptor.get(), address, cause -> bindLater(endpoint, socketList), channel -> {
             if (isWanted(socketList)) {
-                bound.add(logOpened(channel));
+                bound.add(channel);
+                logOpened(channel);
             } else {
                 closeAll(List.of(channel));
             }

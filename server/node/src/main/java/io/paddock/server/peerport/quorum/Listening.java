@@ -147,8 +147,8 @@ final class Listening {
     }
 
     private void bind(Endpoint endpoint, InetSocketAddress address, int tries, long began) {
-        if (!isWanted(began)) {
-            return;
+        if (!isWanted(began) || Sockets.listenerFor(address, bound).isPresent()) {
+            return; // Two hosts in the server.N line can mean the same address.
         }
         ServerBootstrap acceptor = sockets.acceptor(accepted, complaints).option(ChannelOption.AUTO_READ, false);
         Sockets.bind(

@@ -19,6 +19,8 @@ import io.paddock.server.descriptors.BoundedNioServerChannel;
 import io.paddock.server.descriptors.DescriptorBudget.Use;
 import io.paddock.server.descriptors.DescriptorGuard;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -136,6 +138,20 @@ public final class Sockets {
                 failed.accept(done.cause());
             }
         });
+    }
+
+    /** Returns the one of these listening sockets that already accepts the connections to this address. */
+    public static Optional<Channel> listenerFor(InetSocketAddress address, List<Channel> listeners) {
+        return listeners.stream()
+                .filter(listener -> listener.localAddress() instanceof InetSocketAddress at && covers(at, address))
+                .findFirst();
+    }
+
+    /** Returns true if a socket that listens on the first address accepts the connections to the second. */
+    public static boolean covers(InetSocketAddress listening, InetSocketAddress address) {
+        return listening.equals(address)
+                || (listening.getPort() == address.getPort()
+                        && listening.getAddress().isAnyLocalAddress());
     }
 
     /** Its connections read nothing until they are told to. */
