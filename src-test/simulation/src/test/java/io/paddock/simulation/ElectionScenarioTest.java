@@ -228,6 +228,69 @@ class ElectionScenarioTest {
         network.notify(4, 1, Notification.of(PeerState.LOOKING, new Vote(4, 0, 0), 1, ""));
         stage.pass(1_000);
         assertThat(network.takeCounts().getOrDefault("1 to 4", 0)).isEqualTo(1);
+
+        network.notify(4, 1, Notification.of(PeerState.FOLLOWING, new Vote(5, 0, 0), 1, ""));
+        stage.pass(1_000);
+        assertThat(network.takeCounts()).doesNotContainKey("1 to 4");
+    }
+
+    /** H23: ZooKeeper responds with its vote to every notification of a server that is no voter in its list. */
+    @Test
+    void aServingVoterAndAZooKeeperWhoseListLacksItDoNotFloodEachOther() {
+        Stage stage = servingOneToThree();
+        stage.peer(1).kill("ZooKeeper takes its place");
+        Stranger zooKeeper = lookingStranger(stage, 1, 1L, 4L, 5L);
+        zooKeeper.respondsToNonVoters();
+        assertThat(responsesToVotes(stage, zooKeeper, 1)).isEqualTo(1);
+    }
+
+    @Test
+    void aServingVoterAndAZooKeeperThatLackEachOtherDoNotFloodEachOther() {
+        Stage stage = servingOneToThree();
+        Stranger zooKeeper = lookingStranger(stage, 4, 4L, 5L);
+        zooKeeper.respondsToNonVoters();
+        assertThat(responsesToVotes(stage, zooKeeper, 1)).isEqualTo(1);
+    }
+
+    /** ZooKeeper also asks the voters of a proposed list, which its notifications do not show. */
+    @Test
+    void aServerWhoseListLacksTheVoterGetsAResponseToEverySecondRepetition() {
+        Stage stage = servingOneToThree();
+        assertThat(responsesToVotes(stage, lookingStranger(stage, 4, 4L, 5L), 6))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void aServerWhoseListHasTheVoterGetsAResponseToEveryRepetition() {
+        Stage stage = servingOneToThree();
+        assertThat(responsesToVotes(stage, lookingStranger(stage, 4, 2L, 3L, 4L), 6))
+                .isEqualTo(6);
+    }
+
+    private static Stage servingOneToThree() {
+        Stage stage = new Stage(5);
+        stage.configure(List.of(1L, 2L, 3L), List.of(1L, 2L, 3L));
+        stage.boot(1, 2, 3);
+        assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(3);
+        return stage;
+    }
+
+    private static Stranger lookingStranger(Stage stage, long sid, Long... voters) {
+        Stranger stranger = stage.stranger(sid);
+        stranger.lists(voters);
+        stranger.votesOnce(sid, 0, 0, 100);
+        return stranger;
+    }
+
+    /** The stranger sends the same vote to the follower 2 once per second. */
+    private static int responsesToVotes(Stage stage, Stranger stranger, int votes) {
+        SimNetwork network = stage.simulation().world().network();
+        network.takeCounts();
+        for (int i = 0; i < votes; i++) {
+            stranger.tells(2);
+            stage.pass(1_000);
+        }
+        return network.takeCounts().getOrDefault("2 to " + stranger.sid(), 0);
     }
 
     /** H31: a server that everybody elects, and nobody can follow, lets others try. */

@@ -238,7 +238,7 @@ class GrayScenarioTest {
         stage.peer(1).kill("ZooKeeper takes its place");
         Stranger voter = stage.stranger(1);
         voter.votes(1, -1, 0);
-        voter.respondsToEverything();
+        voter.respondsToNonVoters();
         stage.peer(3).pause(FOREVER_MS);
         clients.network().takeCounts();
         stage.pass(3_000);

@@ -133,6 +133,8 @@ final class SimNetwork {
     /** What was said last on each way. */
     private final TreeMap<Way, byte[]> lastNotifications = new TreeMap<>();
 
+    private final NotificationRate notificationRate = new NotificationRate();
+
     private final TreeMap<Way, Integer> sent = new TreeMap<>();
     private double halfOpen;
     private double stale;
@@ -272,6 +274,7 @@ final class SimNetwork {
 
     void notify(long from, long to, Notification notification) {
         count(from, to);
+        notificationRate.onSent(from, to, agenda.nowMs());
         Way way = new Way(from, to);
         byte[] bytes = notification.toBytes();
         lastNotifications.put(way, bytes);

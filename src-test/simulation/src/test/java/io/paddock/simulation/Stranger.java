@@ -5,12 +5,14 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
+import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.zab.wire.LearnerInfo;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A server of another make, that does what a scenario tells it and nothing else: what our own servers never do to each other
@@ -25,7 +27,9 @@ final class Stranger implements Party {
     private final List<QuorumPacket> received = new ArrayList<>();
     private long link = NO_LINK;
     private boolean leads;
-    private boolean respondsToEverything;
+    private boolean respondsToNonVoters;
+    /** Null if it has the same list as the others. */
+    private String ownList;
     /** What it answers in elections; null to agree. */
     private Notification settled;
 
@@ -87,15 +91,25 @@ final class Stranger implements Party {
         settled = Notification.of(PeerState.LOOKING, new Vote(leader, zxid, epoch), round, null);
     }
 
-    /** It responds to every notification, as a ZooKeeper server does to those of a non-voter. */
-    void respondsToEverything() {
-        respondsToEverything = true;
+    /** It responds to every notification of a server that is no voter in its list, as ZooKeeper does. */
+    void respondsToNonVoters() {
+        respondsToNonVoters = true;
+    }
+
+    /** Its notifications carry a member list with only these voters. */
+    void lists(Long... voters) {
+        ownList = EnsembleText.write(Ensemble.majority(
+                0, Stream.of(voters).map(world.ensemble()::peer).toList()));
+    }
+
+    private String listOr(String other) {
+        return ownList == null ? other : ownList;
     }
 
     /** It tells one what it answers in elections. */
     void tells(long to) {
-        Notification vote =
-                Notification.of(settled.state(), settled.vote(), settled.round(), EnsembleText.write(world.ensemble()));
+        Notification vote = Notification.of(
+                settled.state(), settled.vote(), settled.round(), listOr(EnsembleText.write(world.ensemble())));
         world.network().notify(sid, to, vote);
     }
 
@@ -173,7 +187,8 @@ final class Stranger implements Party {
 
     @Override
     public void hear(long from, Notification said) {
-        if (respondsToEverything || (said.state() == PeerState.LOOKING && said.round() != ownRound)) {
+        boolean isNonVoter = !(ownList == null ? world.ensemble() : EnsembleText.read(ownList)).isVoter(from);
+        if ((respondsToNonVoters && isNonVoter) || (said.state() == PeerState.LOOKING && said.round() != ownRound)) {
             world.network().notify(sid, from, settled != null ? settledFor(said) : said);
         }
     }
@@ -181,10 +196,10 @@ final class Stranger implements Party {
     private Notification settledFor(Notification said) {
         if (ownRound >= 0) {
             ownRound = Math.max(ownRound, said.round());
-            return Notification.of(settled.state(), settled.vote(), ownRound, said.configuration());
+            return Notification.of(settled.state(), settled.vote(), ownRound, listOr(said.configuration()));
         }
         long round = settled.state() == PeerState.LOOKING ? said.round() : settled.round();
-        return Notification.of(settled.state(), settled.vote(), round, said.configuration());
+        return Notification.of(settled.state(), settled.vote(), round, listOr(said.configuration()));
     }
 
     @Override

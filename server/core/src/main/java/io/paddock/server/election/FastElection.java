@@ -39,9 +39,6 @@ import java.util.function.Predicate;
  */
 public final class FastElection {
 
-    /** Shorter than the interval at which a voter repeats its vote. */
-    private static final long ECHO_MS = 100;
-
     private final long sid;
     private final ElectionOptions options;
     private final Oracle oracle;
@@ -349,8 +346,6 @@ public final class FastElection {
             return;
         }
         PeerRecord peer = peer(from);
-        // ZooKeeper responds to every message of a non-voter, so the two would exchange messages without a pause (H23).
-        boolean isEcho = !deciders.isVoter(sid) && Heard.of(n).equals(peer.last) && nowMs - ECHO_MS < peer.lastHeardMs;
         peer.last = Heard.of(n);
         peer.configuration = n.configuration();
         peer.lastHeardMs = nowMs;
@@ -361,7 +356,7 @@ public final class FastElection {
             peer.missed = peer.last;
         }
         if (state != PeerState.LOOKING) {
-            if (theyLook && !isEcho) {
+            if (theyLook) {
                 effects.notify(from, report());
             }
             return;

@@ -1,6 +1,8 @@
 package io.paddock.server.replica;
 
 import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.election.EchoFilter;
+import io.paddock.server.election.ElectionEffects;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
@@ -42,6 +44,7 @@ public final class Participation {
     private final Self self;
     private final History history;
     private final FastElection election;
+    private final EchoFilter echoes;
     private final DisasterRecovery recovery;
     private final PeerWorld world;
     private final StepTime time;
@@ -61,6 +64,7 @@ public final class Participation {
         this.self = self;
         this.history = self.history();
         this.election = election;
+        this.echoes = new EchoFilter(self.sid());
         this.recovery = recovery;
         this.world = world;
         this.time = time;
@@ -148,7 +152,13 @@ public final class Participation {
     }
 
     public void onNotification(long from, Notification sent) {
-        DisasterRecovery.Screened screened = recovery.screen(from, sent, role(), nowMs(), this::send);
+        boolean isEcho = echoes.isEcho(from, sent, election.state());
+        ElectionEffects responses = (to, response) -> {
+            if (!isEcho || to != from) {
+                send(to, response);
+            }
+        };
+        DisasterRecovery.Screened screened = recovery.screen(from, sent, role(), nowMs(), responses);
         machine.become(recovery.resignIfRefused(role(), nowMs(), world));
         machine.dropSupersededData();
         Notification notification = screened.notification();
@@ -160,7 +170,7 @@ public final class Participation {
         }
         failover.onNotification(role(), from, notification, nowMs());
         if (!tryAdoptMembers(from, screened)) {
-            election.onNotification(from, notification, nowMs(), this::send);
+            election.onNotification(from, notification, nowMs(), responses);
             self.configuration().isInForceAs(election.configurationVersion());
         }
         machine.settle();
@@ -178,6 +188,7 @@ public final class Participation {
 
     /** Called when the election port of the given peer is found to be reachable or unreachable. */
     public void onReachable(long sid, boolean reachable) {
+        echoes.forget(sid);
         if (reachable) {
             failover.onConnected(sid, nowMs());
         }
