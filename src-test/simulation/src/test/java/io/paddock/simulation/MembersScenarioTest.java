@@ -103,7 +103,10 @@ class MembersScenarioTest {
         long stallMs = 4 * stage.simulation().world().zabOptions().syncLimitMs();
         leader.storage().hangUntil(stage.nowMs() + stallMs);
         Probe.Request change = change(probe, null, Long.toString(leaving));
-        stage.pass(50);
+        // The links break just after a tick. A leader that lacks a needed voter at a tick steps down instead of
+        // waiting.
+        long tickMs = SimProcess.TICK_INTERVAL_MS;
+        stage.pass(3 * tickMs + 1 - stage.nowMs() % tickMs);
         stage.simulation().world().network().breakLinksOf(staying);
         stage.pass(stallMs - 100);
         assertThat(stage.peer(staying).serves()).isFalse();

@@ -79,7 +79,7 @@ final class SimProcess implements PeerWorld {
     private static final Pattern IMPOSSIBLE =
             Pattern.compile("transaction .* came after .*|COMMIT of .* instead of .*|.* is unexpected .*");
 
-    private static final long TICK_INTERVAL_MS = 20;
+    static final long TICK_INTERVAL_MS = 20;
 
     private final SimPeer peer;
     private final long sid;
