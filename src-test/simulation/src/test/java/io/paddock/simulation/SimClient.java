@@ -470,17 +470,11 @@ final class SimClient {
                     || err == ErrorCode.EPHEMERAL_ON_LOCAL_SESSION.code()
                     || err == ErrorCode.QUOTA_EXCEEDED.code()) {
                 history.forget(operation);
-            } else if (!isAfterEndOfSession(response)) {
+            } else {
                 history.answer(operation, result(response), now());
             }
         });
         world.workload().recorded(write, operation);
-    }
-
-    /** With local sessions, a write can succeed after the end of its session. The search allows that only for a write without a response. */
-    private boolean isAfterEndOfSession(Response response) {
-        return world.workload().sessionScope() != SessionScope.GLOBAL
-                && world.workload().committed().hasEnded(session.id(), response.zxid() - 1);
     }
 
     private static Result result(Response response) {
