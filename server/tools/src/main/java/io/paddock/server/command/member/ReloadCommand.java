@@ -1,5 +1,6 @@
 package io.paddock.server.command.member;
 
+import io.paddock.server.admin.Version;
 import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
@@ -108,7 +109,10 @@ public final class ReloadCommand implements Subcommand {
         if (member.isServing() && !member.status().isPaddock()) {
             return "The server runs ZooKeeper, which needs a restart instead.";
         }
-        return StatusParser.lacksCommand(failure.getMessage())
+        // An older server may refuse the caller before it looks at the command.
+        String release = member.peer().facts().release();
+        boolean isOlder = release != null && release.startsWith("1.") && !release.equals(Version.paddock());
+        return isOlder || StatusParser.lacksCommand(failure.getMessage())
                 ? "The server's release cannot reload, and needs a restart instead."
                 : String.valueOf(failure.getMessage());
     }
