@@ -119,12 +119,16 @@ public final class BenchedServer implements AutoCloseable {
     }
 
     /** With its configuration. */
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
     public int port() {
         return port;
+    }
+
+    public String address() {
+        return host() + ":" + port;
     }
 
     boolean isAlive() {
@@ -136,17 +140,25 @@ public final class BenchedServer implements AutoCloseable {
     }
 
     /** Starts the process and returns when it serves. */
-    BenchedServer start() throws IOException {
+    public BenchedServer start() throws IOException {
         launch();
         awaitServed();
         return this;
     }
 
-    public void launch() throws IOException {
+    /** Writes {@code zoo.cfg} and the logging configuration into {@link #directory}. */
+    public void writeConfig() throws IOException {
         StringJoiner lines = new StringJoiner("\n", "", "\n");
         config.forEach((key, value) -> lines.add(key + "=" + value));
-        Path file = Files.writeString(directory.resolve("zoo.cfg"), lines.toString());
-        Path logging = Files.writeString(directory.resolve("logback.xml"), LOGGING);
+        Files.writeString(directory.resolve("zoo.cfg"), lines.toString());
+        if (contender == Contender.APACHE) {
+            Files.writeString(directory.resolve("logback.xml"), LOGGING);
+        }
+    }
+
+    public void launch() throws IOException {
+        writeConfig();
+        Path file = directory.resolve("zoo.cfg");
         List<String> jvm = new ArrayList<>();
         jvm.add("-Xmx" + options.heap());
         jvm.add("-XX:-UseDynamicNumberOfCompilerThreads"); // CompilerTime cannot count a thread that has exited.
@@ -155,11 +167,8 @@ public final class BenchedServer implements AutoCloseable {
             jvm.addAll(options.otherJvm());
         }
         jvm.add("-Xlog:gc:file=" + directory.resolve("gc.log"));
-        if (contender == Contender.APACHE) {
-            jvm.add("-Dlogback.configurationFile=" + logging); // Paddock's script finds the shipped one.
-        }
         ProcessBuilder builder = switch (contender) {
-            case APACHE -> apache(jvm, file);
+            case APACHE -> apache(jvm, Installation.SERVER_CLASS, List.of(file.toString()));
             case PADDOCK, OTHER -> paddock(jvm, file);
         };
         builder.command().addAll(0, List.of(network.command(sid)));
@@ -173,15 +182,27 @@ public final class BenchedServer implements AutoCloseable {
                 .start();
     }
 
-    private ProcessBuilder apache(List<String> jvm, Path config) {
+    /**
+     * Returns a call of one of this product's tools.
+     *
+     * @param name a script of Paddock, or a main class of ZooKeeper
+     */
+    public ProcessBuilder tool(String name, List<String> arguments) {
+        return contender == Contender.APACHE
+                ? apache(List.of(), name, arguments)
+                : PaddockScript.script(contender, options, directory, name, arguments.toArray(String[]::new));
+    }
+
+    private ProcessBuilder apache(List<String> jvm, String mainClass, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(options.javaHome().resolve("bin/java").toString());
         command.addAll(jvm);
+        command.add("-Dlogback.configurationFile=" + directory.resolve("logback.xml"));
         command.add("-Dzookeeper.log.dir=" + directory);
         command.add("-cp");
-        command.add(Installation.apache().classPathArgument());
-        command.add(Installation.SERVER_CLASS);
-        command.add(config.toString());
+        command.add(Baseline.installation().classPathArgument());
+        command.add(mainClass);
+        command.addAll(arguments);
         return new ProcessBuilder(command);
     }
 

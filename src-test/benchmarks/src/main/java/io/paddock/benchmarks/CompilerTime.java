@@ -9,12 +9,12 @@ import java.nio.file.Path;
  * The CPU time of the JIT compiler threads of another process, as Linux reports it. Threads that have exited do not
  * count.
  */
-final class CompilerTime {
+public final class CompilerTime {
 
     private CompilerTime() {}
 
     /** In nanoseconds; 0 where the system does not tell. */
-    static long of(long pid) throws IOException {
+    public static long of(long pid) throws IOException {
         Path tasks = Path.of("/proc", Long.toString(pid), "task");
         long nanos = 0;
         if (Files.isDirectory(tasks)) {

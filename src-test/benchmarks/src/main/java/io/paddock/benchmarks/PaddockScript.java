@@ -26,8 +26,7 @@ final class PaddockScript {
         return builder;
     }
 
-    private static ProcessBuilder script(
-            Contender build, Options options, Path directory, String script, String... arguments) {
+    static ProcessBuilder script(Contender build, Options options, Path directory, String script, String... arguments) {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(0, home(build).resolve("bin").resolve(script).toString());
         ProcessBuilder builder = new ProcessBuilder(command);

@@ -90,7 +90,7 @@ public final class ServerBenchmark {
     }
 
     /** A prefix does not split a number: "setData-50x1" does not select "setData-50x16". */
-    private static boolean selects(String prefix, String name) {
+    public static boolean selects(String prefix, String name) {
         return name.matches(Pattern.quote(prefix) + "(?!(?<=\\d)\\d).*");
     }
 

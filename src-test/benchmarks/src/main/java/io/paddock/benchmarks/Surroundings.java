@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record Surroundings(
         String processor, int cores, long memoryBytes, String system, String file, String jdk, String how) {
 
-    static Surroundings of(Options options) throws IOException {
+    public static Surroundings of(Options options) throws IOException {
         return of(
                 options,
                 String.format(
@@ -62,7 +62,7 @@ public record Surroundings(
     public String sentence() {
         return String.format(
                 Locale.ROOT,
-                "%s: %s, %d cores, %.0f GB, %s, %s; JDK %s, %s.",
+                "%s: %s, %d cores, %.0f GB, %s, %s; JDK %s, %s, %s.",
                 LocalDate.now(),
                 processor,
                 cores,
@@ -70,6 +70,7 @@ public record Surroundings(
                 system,
                 file,
                 jdk,
+                Baseline.installation().name(),
                 how);
     }
 }

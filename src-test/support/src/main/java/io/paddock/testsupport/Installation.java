@@ -55,8 +55,7 @@ public record Installation(String name, List<Path> classPath) {
     public static Installation apache(String version) {
         Path directory = repository().resolve("src-test/support/target/apache-" + version);
         if (!Files.isDirectory(directory)) {
-            throw new IllegalStateException(
-                    directory + " is missing: run src-test/cluster/zookeeper-versions " + version);
+            throw new IllegalStateException(directory + " is missing: run src-test/support/zookeeper-jars " + version);
         }
         Stream<Path> libraries = apache().classPath.stream()
                 .filter(jar -> !jar.getFileName().toString().startsWith("zookeeper-"));

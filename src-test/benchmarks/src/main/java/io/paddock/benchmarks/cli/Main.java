@@ -6,14 +6,13 @@ import io.paddock.benchmarks.GreedyClientBenchmark;
 import io.paddock.benchmarks.RollingRestartBenchmark;
 import io.paddock.benchmarks.ServerBenchmark;
 import io.paddock.benchmarks.TreeFootprint;
-import io.paddock.benchmarks.client.LockHandOver;
 import io.paddock.benchmarks.client.MillionChildren;
-import io.paddock.benchmarks.client.QueueAndDiscoverySpeed;
 import io.paddock.benchmarks.history.HistoryBenchmark;
 import io.paddock.benchmarks.large.LargeTreeBenchmark;
 import io.paddock.benchmarks.report.Chart;
 import io.paddock.benchmarks.report.ReleaseComparison;
 import io.paddock.benchmarks.sessions.SessionSurvival;
+import io.paddock.benchmarks.stacks.StackBenchmark;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,8 +38,10 @@ public final class Main {
                     "large-tree", LargeTreeBenchmark::run, "Starts, snapshots and failovers with millions of znodes"),
             new Command("history", HistoryBenchmark::run, "A search through a long transaction log"),
             new Command("million-children", args -> MillionChildren.run(), "Listing and deleting a million children"),
-            new Command("lock", args -> LockHandOver.run(), "Hand-overs of one lock, beside Curator"),
-            new Command("recipes", QueueAndDiscoverySpeed::run, "The queue and service discovery, beside Curator"),
+            new Command(
+                    "stacks",
+                    StackBenchmark::run,
+                    "Recipes, calls and tools, beside Curator and ZooKeeper's tools; --list prints the rows"),
             new Command("tree-footprint", TreeFootprint::run, "Heap per znode, without a server"),
             new Command(
                     "jmh", org.openjdk.jmh.Main::main, "Operations on the tree, beside a HashMap; takes JMH's options"),

@@ -1,6 +1,6 @@
 /**
- * Benchmarks of Paddock's client library against a standalone server: its recipes beside Curator's, and paged listing.
+ * Measures what listing and deleting a million children costs another client.
  *
- * <p><b>Owner:</b> the main thread. <b>Uses:</b> the client, Curator and {@code testsupport}.
+ * <p><b>Owner:</b> the main thread. <b>Uses:</b> the client and {@code testsupport}.
  */
 package io.paddock.benchmarks.client;
