@@ -10,6 +10,7 @@ import io.paddock.client.ReadBatchResult;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.compound.Retry;
+import io.paddock.client.compound.Timers;
 import io.paddock.client.recipes.support.RecipeFuture;
 import io.paddock.client.recipes.support.Znodes;
 import io.paddock.client.support.RecipeSupport;
@@ -42,6 +43,14 @@ public final class Counter {
     private static final int MARKERS_MAX = 32;
     private static final String MARKERS_CHILD = "markers";
     private static final int MISSING = -1;
+
+    /**
+     * The server logs a rejected write like any other. Without pauses, n busy clients would cause n writes for each change. The pause does not
+     * grow, because that would favour the clients that have waited least.
+     */
+    private static final int CONFLICTS_PER_PAUSE = 3;
+
+    private static final int PAUSE_MS_MAX = 10;
 
     private final Client client;
     private final String path;
@@ -161,7 +170,7 @@ public final class Counter {
 
     @SuppressWarnings("FutureReturnValueIgnored") // The stage propagates success and failure.
     private void start(List<Change> changes) {
-        apply(changes).whenComplete((values, failure) -> {
+        apply(changes, 0).whenComplete((values, failure) -> {
             for (int i = 0; i < changes.size(); i++) {
                 if (failure == null) {
                     changes.get(i).result().complete(values.get(i));
@@ -180,12 +189,16 @@ public final class Counter {
         });
     }
 
-    /** Makes the changes in one write, and returns the number after each of them. */
-    private CompletableFuture<List<Long>> apply(List<Change> changes) {
-        return Retry.read(client, this::read).thenCompose(found -> apply(changes, found));
+    /**
+     * Makes the changes in one write, and returns the number after each of them.
+     *
+     * @param conflicts how often another client's write came first
+     */
+    private CompletableFuture<List<Long>> apply(List<Change> changes, int conflicts) {
+        return Retry.read(client, this::read).thenCompose(found -> apply(changes, found, conflicts));
     }
 
-    private CompletableFuture<List<Long>> apply(List<Change> changes, State found) {
+    private CompletableFuture<List<Long>> apply(List<Change> changes, State found, int conflicts) {
         List<Long> values = new ArrayList<>();
         long value = found.value();
         for (Change change : changes) {
@@ -193,19 +206,36 @@ public final class Counter {
             values.add(value);
         }
         String marker = Long.toString(ThreadLocalRandom.current().nextLong() & Long.MAX_VALUE, 36);
-        return write(found, value, marker).thenApply(written -> values).exceptionallyCompose(failure -> {
+        CompletableFuture<?> write = write(found, value, marker);
+        boolean pausesNext = (conflicts + 1) % CONFLICTS_PER_PAUSE == 0;
+        // After one conflict, another is likely. A read right behind the write then saves the next attempt a round
+        // trip.
+        CompletableFuture<State> afterWrite = conflicts > 0 && !pausesNext
+                ? read().exceptionally(failure -> null)
+                : CompletableFuture.completedFuture(null);
+        return write.thenApply(written -> values).exceptionallyCompose(failure -> {
             if (Retry.is(failure, ErrorCode.BAD_VERSION) || Retry.is(failure, ErrorCode.NODE_EXISTS)) {
-                return apply(changes);
+                return (pausesNext ? pause() : afterWrite)
+                        .thenCompose(now ->
+                                now == null ? apply(changes, conflicts + 1) : apply(changes, now, conflicts + 1));
             }
             if (Retry.is(failure, ErrorCode.NO_NODE)) {
-                return Znodes.createParents(client, path).thenCompose(made -> apply(changes));
+                return Znodes.createParents(client, path).thenCompose(made -> apply(changes, conflicts));
             }
             if (!Retry.isLoss(failure)) {
                 return CompletableFuture.failedFuture(Retry.cause(failure));
             }
             return wasWritten(marker, found.markersVersion() + 1, failure)
-                    .thenCompose(written -> written ? CompletableFuture.completedFuture(values) : apply(changes));
+                    .thenCompose(
+                            written -> written ? CompletableFuture.completedFuture(values) : apply(changes, conflicts));
         });
+    }
+
+    /** Completes with null after a random pause. */
+    private static CompletableFuture<State> pause() {
+        CompletableFuture<State> over = new CompletableFuture<>();
+        Timers.after(1 + ThreadLocalRandom.current().nextInt(PAUSE_MS_MAX), () -> over.complete(null));
+        return over;
     }
 
     /**

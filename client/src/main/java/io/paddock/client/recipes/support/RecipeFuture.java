@@ -36,8 +36,61 @@ public final class RecipeFuture<T> extends ClientFuture<T> {
     /** How often a postponed delivery is tried again. */
     private static final long RECHECK_MS = 100;
 
+    private final Client client;
+
+    /** The number of stages that the library has added to a copy for the application; -1 if this future is no such copy. */
+    private volatile int ownStages = -1;
+
+    /** Completing this future makes a thread that waits in {@link #get()} run the delivery. Null until a thread waits. */
+    private volatile CompletableFuture<Runnable> waiter;
+
     public RecipeFuture(Client client) {
         super(client);
+        this.client = client;
+    }
+
+    @Override
+    public T get() throws InterruptedException, ExecutionException {
+        awaitDelivery();
+        return super.get();
+    }
+
+    @Override
+    public T join() {
+        awaitDelivery();
+        return super.join();
+    }
+
+    /** Offers this thread for the delivery; see {@link #passToWaiter}. An interrupt withdraws the offer and stays set. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The stage cannot fail.
+    private void awaitDelivery() {
+        if (ownStages < 0 || isDone() || waiter != null || client.isCallbackThread()) {
+            return;
+        }
+        CompletableFuture<Runnable> offer = new CompletableFuture<>();
+        whenComplete((result, failure) -> offer.complete(() -> {}));
+        waiter = offer;
+        try {
+            offer.get();
+        } catch (InterruptedException e) {
+            offer.complete(() -> {});
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException impossible) {
+            throw new AssertionError(impossible);
+        }
+        offer.join().run();
+    }
+
+    /**
+     * Lets the waiting thread complete this future, which saves the two thread switches through the callback queue. The application cannot tell the
+     * difference if no callback is queued and the future has none of its stages. Otherwise this method returns false.
+     */
+    private boolean passToWaiter(RecipeSupport support, Runnable delivery) {
+        CompletableFuture<Runnable> offer = waiter;
+        return offer != null
+                && getNumberOfDependents() == ownStages + 1
+                && !support.hasQueuedCallbacks()
+                && offer.complete(delivery);
     }
 
     public static <T> CompletableFuture<T> completed(Client client, T value) {
@@ -90,6 +143,7 @@ public final class RecipeFuture<T> extends ClientFuture<T> {
                 giveBack.accept(operation.join());
             }
         });
+        copy.ownStages = 1;
         return copy;
     }
 
@@ -99,7 +153,14 @@ public final class RecipeFuture<T> extends ClientFuture<T> {
             Client client, CompletableFuture<T> operation, Predicate<T> isValid, int counted) {
         RecipeSupport support = RecipeSupport.of(client);
         RecipeFuture<T> copy = new RecipeFuture<>(client);
-        Executor delivery = operation.isDone() ? Runnable::run : support::callBack;
+        copy.ownStages = 0;
+        Executor delivery = operation.isDone()
+                ? Runnable::run
+                : task -> {
+                    if (!copy.passToWaiter(support, task)) {
+                        support.callBack(task);
+                    }
+                };
         operation.whenComplete((result, failure) -> {
             support.countResults(1 - counted);
             delivery.execute(() -> {

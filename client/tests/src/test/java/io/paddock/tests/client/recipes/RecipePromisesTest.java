@@ -226,6 +226,45 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
+    void aThreadThatWaitsForAResultDoesNotOvertakeEarlierCallbacks() throws Exception {
+        Client client = opened(builder());
+        Lock.Held held = new Lock(steady, path).acquire();
+        CompletableFuture<Lock.Held> grant = new Lock(client, path).acquireAsync();
+        Thread waiter = startWaiting(grant);
+        blockCallbacks(client);
+        held.close();
+        // The recipes' steps run in order, so the grant is ready when a later lock is held.
+        for (int i = 0; i < 3; i++) {
+            new Lock(client, path + "-later").acquire().close();
+        }
+        assertThat(grant).isNotDone();
+        released.complete(null);
+        waiter.join();
+        assertThat(get(grant).isHeld()).isTrue();
+    }
+
+    @Test
+    void aStageOfAnAwaitedResultRunsAsACallback() throws Exception {
+        Client client = opened(builder());
+        Lock.Held held = new Lock(steady, path).acquire();
+        CompletableFuture<Lock.Held> grant = new Lock(client, path).acquireAsync();
+        CompletableFuture<Boolean> doneByCallback = new CompletableFuture<>();
+        Thread waiter = startWaiting(grant);
+        // The latest stage runs first, so the waiter is still asleep.
+        var unused = grant.thenRun(() -> doneByCallback.complete(client.isCallbackThread()));
+        held.close();
+        assertThat(get(doneByCallback)).isTrue();
+        waiter.join();
+    }
+
+    private static Thread startWaiting(CompletableFuture<?> future) {
+        Thread waiter = new Thread(future::join);
+        waiter.start();
+        Eventually.eventually(SOON, () -> assertThat(waiter.getState()).isEqualTo(Thread.State.WAITING));
+        return waiter;
+    }
+
+    @Test
     void closeAsyncCompletesAfterTheLossSignals() throws Exception {
         Client client = opened(builder());
         Lock.Held held = new Lock(client, path + "/lock").acquire();
