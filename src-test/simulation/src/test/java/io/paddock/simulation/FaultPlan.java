@@ -15,7 +15,7 @@ package io.paddock.simulation;
  * @param slowDiskMs a disk takes up to seconds for each operation, for a while
  * @param hungDiskMs a disk does nothing at all, for up to 15 s
  * @param stallMs all disks do nothing, for up to 12 s
- * @param grayMs for a while, every fsync or every packet takes up to seconds, new connections fail, or a {@link Stall} recurs
+ * @param grayMs for a while, every fsync or every packet takes up to seconds, a server's links are slow, new connections fail, or a {@link Stall} recurs
  * @param blockMs one server cannot reach the quorum port of another, while it reaches the election port
  * @param failedForceMs a force fails, and the process ends
  * @param fullDiskMs a disk has no room for more, for a while

@@ -17,19 +17,31 @@ enum Profile {
     /** All disks stall, and processes pause. */
     STALLS,
     /** Short stalls recur and nothing else fails, so that availability can be checked meanwhile. */
-    GRAY;
+    GRAY,
+    /** Writers saturate slow links. Availability is checked first, and then any faults hit the waiting writes. */
+    BUSY_LINKS;
 
     private static final List<Profile> QUICK = List.of(LOST_DISKS, POWER, MEMBERS, STALLS, GRAY);
 
-    /** A run that fills disks writes megabytes, so it takes as long as many other directed runs. */
-    private static final int SEEDS_PER_FULL_DISKS_RUN = 49;
+    /** A run that fills disks or links writes megabytes, so it takes as long as many other directed runs. */
+    private static final int SEEDS_PER_LARGE_RUN = 49;
 
     /** Returns the profile of that seed in a mix of all directed profiles. */
     static Profile directed(long seed) {
-        return seed % SEEDS_PER_FULL_DISKS_RUN == 0 ? FULL_DISKS : QUICK.get(Math.floorMod(seed, QUICK.size()));
+        return switch (Math.floorMod(seed, SEEDS_PER_LARGE_RUN)) {
+            case 0 -> FULL_DISKS;
+            case 1 -> BUSY_LINKS;
+            default -> QUICK.get(Math.floorMod(seed, QUICK.size()));
+        };
     }
 
     long faultsMs() {
-        return this == FULL ? 60_000 : this == GRAY ? 30_000 : this == FULL_DISKS ? 15_000 : 10_000;
+        return switch (this) {
+            case FULL -> 60_000;
+            case GRAY -> 30_000;
+            case FULL_DISKS -> 15_000;
+            case BUSY_LINKS -> 5_000;
+            default -> 10_000;
+        };
     }
 }

@@ -104,7 +104,7 @@ final class RandomFaults {
 
     private void degrade() {
         long ms = luck.between(1_000, 10_000);
-        switch (luck.below(4)) {
+        switch (luck.below(5)) {
             case 0 -> {
                 slowDownFsyncs(luck.between(20, 3_000));
                 agenda.after(ms, () -> slowDownFsyncs(0));
@@ -116,6 +116,10 @@ final class RandomFaults {
             case 2 -> {
                 world.network().refuseNewConnections(true);
                 agenda.after(ms, () -> world.network().refuseNewConnections(false));
+            }
+            case 3 -> {
+                world.network().limitLinksOf(any().sid(), luck.between(10_000, 300_000));
+                agenda.after(ms, world.network()::removeLimits);
             }
             default -> repeatStall(Stall.draw(luck), 1 + luck.below(4));
         }
@@ -202,6 +206,7 @@ final class RandomFaults {
         world.network().mend();
         world.network().faults(0, 0, 4);
         world.network().congest(0);
+        world.network().removeLimits();
         world.network().refuseNewConnections(false);
         slowDownFsyncs(0);
         for (SimPeer peer : peers.values()) {

@@ -40,7 +40,7 @@ final class RandomRun {
     RandomRun(long seed, Profile profile, Trace.Told told, boolean wasRecovered) {
         this.profile = profile;
         this.luck = new Luck(seed ^ 0x5eed).fork();
-        boolean gray = profile == Profile.GRAY;
+        boolean gray = checksAvailability();
         boolean reconfigures =
                 !gray && luck.chance(profile == Profile.MEMBERS ? 0.7 : profile == Profile.FULL ? 0.2 : 0.05);
         Ensemble ensemble = reconfigures ? Members.majority(drawVoters(), 0) : drawEnsemble();
@@ -122,13 +122,18 @@ final class RandomRun {
         members.forEach(peer -> peer.kill("the run begins"));
     }
 
+    /** Such a run has the shipped limits, and begins without random faults. */
+    private boolean checksAvailability() {
+        return profile == Profile.GRAY || profile == Profile.BUSY_LINKS;
+    }
+
     private int drawVoters() {
         int[] sizes = profile == Profile.FULL ? VOTERS : DIRECTED_VOTERS;
         return sizes[luck.below(sizes.length)];
     }
 
     private Ensemble drawEnsemble() {
-        if (profile == Profile.GRAY) {
+        if (checksAvailability()) {
             return Members.majority(luck.chance(0.7) ? 3 : 5, luck.chance(0.2) ? 1 : 0);
         }
         int voters = drawVoters();
@@ -200,6 +205,8 @@ final class RandomRun {
             GrayFaults.Conditions conditions =
                     GrayFaults.Conditions.draw(luck, world.ensemble().voters().size());
             new GrayFaults(simulation, conditions, luck.fork()).run(profile.faultsMs());
+        } else if (profile == Profile.BUSY_LINKS) {
+            saturateLinks();
         } else {
             simulation.run(profile.faultsMs());
         }
@@ -224,6 +231,16 @@ final class RandomRun {
         } else {
             checks.requireAllResponses();
         }
+    }
+
+    private void saturateLinks() {
+        simulation.expect("L2", 20_000, () -> peers.stream().allMatch(SimPeer::serves), "not all servers serve");
+        BusyLinks links = new BusyLinks(simulation, BusyLinks.Conditions.draw(luck, peers.size()), luck.fork());
+        links.limitLinks().run();
+        world.workload().clients().forEach(client -> client.sendWithChance(0.5));
+        faults.start();
+        simulation.run(profile.faultsMs());
+        links.stopWriters();
     }
 
     private void heal() {

@@ -133,6 +133,9 @@ class RecoveredVotersScenarioTest extends RecoveryFixture {
     @Test
     void aSecondRecoveryRestoresServiceIfTheRecordedVotersAreLost() throws IOException {
         recoverWithOneVoter();
+        stage.await(
+                "server 3 has every write",
+                () -> stage.peer(3).durable().zxid == stage.peer(1).logged().zxid);
         stage.peer(1).crash();
         restartWith(USUAL, 2, 3);
         stage.pass(5_000);

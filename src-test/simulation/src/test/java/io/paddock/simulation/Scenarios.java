@@ -49,6 +49,7 @@ final class Scenarios {
             SlowReconnectScenarioTest.class,
             WaitingScenarioTest.class,
             HighLatencyScenarioTest.class,
+            SlowLinkScenarioTest.class,
             MembersScenarioTest.class,
             ObserverScenarioTest.class,
             TransferScenarioTest.class,

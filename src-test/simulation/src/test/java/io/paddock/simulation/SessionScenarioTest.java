@@ -69,12 +69,14 @@ class SessionScenarioTest {
         stage.boot(1, 2, 3);
         SimPeer leader = stage.leaderOf(1, 2, 3);
         Probe probe = stage.session(leader);
+        stage.simulation().peers().values().forEach(peer -> peer.storage().hangUntil(stage.nowMs() + 300));
         byte[] data = new byte[500_000];
         int room = (int) (SpaceOptions.UNLIMITED.uncommittedBytes() / HeapRegions.bytesOfArray(data.length));
         List<Probe.Request> writes = IntStream.range(0, room + 3)
                 .mapToObj(version -> probe.send(OpCode.SET_DATA, new SetData(Path.ROOT, data, version)))
                 .toList();
         Probe.Request sync = probe.sync();
+        stage.pass(200); // The windows of the links open, and nothing commits.
         assertThat(leader.replica().outstanding()).isEqualTo(room);
 
         stage.done(sync);

@@ -41,6 +41,7 @@ final class SimNetwork {
         private final long from;
         private final long to;
         private final ArrayDeque<Parcel> underway = new ArrayDeque<>();
+        private final Bandwidth bandwidth;
         private long lastArrivalMs;
         private boolean sentNewLeader;
         private long diffEnd;
@@ -50,6 +51,12 @@ final class SimNetwork {
             this.link = link;
             this.from = from;
             this.to = to;
+            Way way = new Way(from, to);
+            this.bandwidth = new Bandwidth(
+                    agenda,
+                    () -> bytesPerSecond.getOrDefault(way, Bandwidth.UNLIMITED),
+                    this::sendPiece,
+                    this::schedule);
         }
 
         void send(QuorumPacket packet, SimSnapshot stream) {
@@ -65,7 +72,15 @@ final class SimNetwork {
                 throw new Broken("L8", underway.size() + " packets are on the way from " + from + " to " + to);
             }
             count(from, to);
-            schedule();
+            bandwidth.send(out.size());
+        }
+
+        private void sendPiece() {
+            agenda.after(delayMs(), () -> {
+                if (!link.broken && !isBlocked() && peers.get(to) instanceof SimPeer peer) {
+                    peer.deliver(() -> peer.replica().participation().onPartMoved(link.number));
+                }
+            });
         }
 
         private void schedule() {
@@ -83,6 +98,9 @@ final class SimNetwork {
             }
             if (congestionMs > 0) {
                 link.worksSinceMs = agenda.nowMs() + 2 * congestionMs;
+            }
+            if (!bytesPerSecond.isEmpty() && underway.size() > 1) {
+                link.worksSinceMs = Math.max(link.worksSinceMs, agenda.nowMs());
             }
             if (isBlocked()) {
                 link.worksSinceMs = Math.max(link.worksSinceMs, agenda.nowMs());
@@ -125,6 +143,9 @@ final class SimNetwork {
     private final TreeMap<Long, Way> closedBehindCut = new TreeMap<>();
 
     private final TreeSet<Way> blocked = new TreeSet<>();
+    /** What each connection on that way carries. Other ways have no limit. */
+    private final TreeMap<Way, Long> bytesPerSecond = new TreeMap<>();
+
     private final TreeSet<Long> stalled = new TreeSet<>();
     /** Names that a server cannot resolve (true), or resolves to an old address (false). */
     private final TreeMap<Way, Boolean> wrongNames = new TreeMap<>();
@@ -168,6 +189,23 @@ final class SimNetwork {
         long worksMs = agenda.nowMs() + 2 * Math.max(wayMs, congestionMs);
         links.values().forEach(link -> link.worksSinceMs = Math.max(link.worksSinceMs, worksMs));
         congestionMs = wayMs;
+    }
+
+    /** Limits the bandwidth of the quorum connections in one direction. A snapshot's stream takes no time. */
+    void limit(long from, long to, long newBytesPerSecond) {
+        bytesPerSecond.put(new Way(from, to), newBytesPerSecond);
+    }
+
+    /** Limits both directions between that server and all others. */
+    void limitLinksOf(long sid, long newBytesPerSecond) {
+        for (long other : peers.keySet()) {
+            limit(sid, other, newBytesPerSecond);
+            limit(other, sid, newBytesPerSecond);
+        }
+    }
+
+    void removeLimits() {
+        bytesPerSecond.clear();
     }
 
     void refuseNewConnections(boolean whether) {

@@ -312,7 +312,8 @@ public final class ClientRequests {
                     leading, sequencer, attachments, requests, tree.sessions(), world, time, logDelayMs);
             leading.tell(serving);
         } else if (role instanceof InSync learner) {
-            serving = new ServingAsLearner(learner, tree.sessions(), attachments, requests, world);
+            serving =
+                    new ServingAsLearner(learner, tree.sessions(), attachments, requests, world, self.options(), time);
             learner.tell(serving);
         }
     }

@@ -12,6 +12,7 @@ import io.paddock.server.zab.learner.LearnerEpochRollover;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.ClientSide;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.peer.LinkWindow;
 import io.paddock.server.zab.wire.CapacityPacket;
 import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.PacketType;
@@ -42,6 +43,7 @@ final class FollowedLeader {
 
     private final LeaderInfo info;
     private final LeaderSilence leaderTimeout;
+    private final LinkWindow window;
     private final ActiveSessions activeSessions = new ActiveSessions();
     private final SessionReports reports = new SessionReports();
     private ReportConfirmation confirmation = ReportConfirmation.NONE;
@@ -76,6 +78,7 @@ final class FollowedLeader {
         this.connectionId = connectionId;
         this.epoch = epoch;
         this.info = info;
+        this.window = new LinkWindow(self.options());
         this.leaderTimeout = new LeaderSilence(self, master, connectionId, info, nowMs);
     }
 
@@ -127,6 +130,10 @@ final class FollowedLeader {
 
     LeaderSilence silence() {
         return leaderTimeout;
+    }
+
+    LinkWindow window() {
+        return window;
     }
 
     ActiveSessions heard() {
@@ -183,7 +190,7 @@ final class FollowedLeader {
     /** Handles the packets that are the same for followers and observers. */
     void onPacket(QuorumPacket packet, EnsembleEffects effects) {
         switch (packet.type()) {
-            case SYNC, REVALIDATE, REQUEST -> clients.onAnswered(packet);
+            case SYNC, REVALIDATE, REQUEST, PROBE -> clients.onAnswered(packet);
             case CAPACITY -> onCapacity(packet, effects);
             case LEADER_INFO, NEW_LEADER, UP_TO_DATE -> onNextEpoch(packet, effects);
             case DIFF, TRUNC, SNAP -> throw ProtocolViolation.unexpected(packet, "for a server in sync");

@@ -113,6 +113,7 @@ public final class Following implements InSync {
         switch (packet.type()) {
             case PROPOSAL -> {
                 Proposal proposal = Proposal.received(packet, leader.begunEpoch());
+                window().onReceived(proposal.bytes());
                 history.append(proposal, effects);
                 configuration.onAppended(proposal, effects);
                 toAck.add(packet.zxid());

@@ -6,6 +6,7 @@ import io.paddock.server.zab.learner.ActiveSessions;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.ClientSide;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.peer.LinkWindow;
 import io.paddock.server.zab.wire.ActivationPacket;
 import io.paddock.server.zab.wire.Leadership;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -52,6 +53,16 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
     /** Whether the leader is of ours, so that its digests are computed as ours are. */
     default boolean leaderIsOurs() {
         return leader().isOurs();
+    }
+
+    /** Limits the writes in flight to the leader. */
+    default LinkWindow window() {
+        return leader().window();
+    }
+
+    /** An observer master passes on its leader's flags, but no probes. */
+    default boolean leaderTakesProbes() {
+        return master().leads() && leader().info().probes();
     }
 
     default boolean leaderAcceptsExtensions() {

@@ -10,6 +10,7 @@ import io.paddock.server.zab.leader.Broadcast;
 import io.paddock.server.zab.leader.CatchUpThrottle;
 import io.paddock.server.zab.leader.EnforcedCapacity;
 import io.paddock.server.zab.leader.EpochRollover;
+import io.paddock.server.zab.leader.FollowerWindows;
 import io.paddock.server.zab.leader.Followership;
 import io.paddock.server.zab.leader.LeaderAges;
 import io.paddock.server.zab.leader.Learner;
@@ -53,6 +54,7 @@ public final class Leading implements EnsembleRole {
     private final SyncRounds syncs;
     private final LeaderAges ages;
     private final CatchUpThrottle catchUps;
+    private final FollowerWindows windows;
     private final EnforcedCapacity capacity;
     private ReportConfirmation confirmation = ReportConfirmation.NONE;
     private ClientSide clients = ClientSide.NOBODY;
@@ -91,6 +93,7 @@ public final class Leading implements EnsembleRole {
         this.rollover = new EpochRollover(self, learners, broadcast, epoch);
         this.checks = new StepDownChecks(self, learners, proposalQuorums, broadcast, nowMs);
         this.catchUps = new CatchUpThrottle(self, learners);
+        this.windows = new FollowerWindows(self, learners);
         this.capacity = new EnforcedCapacity(learners.capacity(), nowMs);
         this.nextPingMs = nowMs;
         this.nextDiskTransferMs = nowMs;
@@ -134,6 +137,11 @@ public final class Leading implements EnsembleRole {
                 && !learners.capacity().awaitsFollowers(capacity.get().disk())
                 && catchUps.allowsWrite()
                 && !capacity.isWaiting();
+    }
+
+    /** False while another write would only wait in the connections to the followers, and delay the heartbeats there. */
+    public boolean linksHaveRoom() {
+        return windows.haveRoom();
     }
 
     /** Returns the zxid that the next proposal must have. */
@@ -271,12 +279,17 @@ public final class Leading implements EnsembleRole {
             case PING -> {
                 if (learner.phase() == Learner.Phase.SERVING) {
                     learner.pings().onAnswered(nowMs);
+                    windows.onResponse(learner, broadcast.lastZxid(), nowMs, effects);
                     learners.onReport(learner, nowMs);
                     clients.onRequested(learner.link(), packet);
                     syncs.onPong(effects);
                 }
             }
-            case REQUEST, REVALIDATE -> clients.onRequested(learner.link(), learners.requestOf(learner, packet));
+            case REQUEST, REVALIDATE -> {
+                windows.onRequest(learner, packet);
+                clients.onRequested(learner.link(), learners.requestOf(learner, packet));
+            }
+            case PROBE -> clients.onRequested(learner.link(), packet);
             case SESSION_AGES -> nextPingMs = ages.onReport(learner, packet) ? nowMs : nextPingMs;
             case CAPACITY -> learners.capacity().onReport(learner.sid(), CapacityPacket.read(packet));
             default -> {} // Specification, quorum protocol 17: unknown packets are ignored.
@@ -383,6 +396,7 @@ public final class Leading implements EnsembleRole {
         }
         learners.ping(broadcast.lastZxid(), confirmation, latest, effects);
         learners.all().forEach(learner -> learner.pings().timeLast(nowMs));
+        windows.onHeartbeat(nowMs);
         syncs.onPinged();
     }
 

@@ -57,6 +57,7 @@ public final class Observing implements InSync {
 
     private void onInform(QuorumPacket packet, EnsembleEffects effects) {
         Proposal proposal = Proposal.received(packet, leader.begunEpoch());
+        window().onReceived(proposal.bytes());
         if (!logs) {
             history.skipLog();
         }

@@ -366,8 +366,8 @@ public enum Metric {
     COMMIT_PROCESS_TIME(Kind.SUMMARY),
     /**
      * Requests that a leader or standalone server holds before it proposes them: 16 MiB of proposals are uncommitted, its disk is too far
-     * behind, it waits for a quorum with disk space, or a zxid rollover is in progress. During a leader change, the requests that wait for
-     * the next leader. Paddock only.
+     * behind, it waits for a quorum with disk space, or a zxid rollover is in progress. On any server, also the requests that wait for
+     * a slow link between servers, or for the next leader. Paddock only.
      */
     LEADER_HELD_REQUESTS(Kind.GAUGE),
     /** {@code sync} requests that wait for a quorum or for a commit. On a follower or observer, those that wait for the leader. Paddock only. */

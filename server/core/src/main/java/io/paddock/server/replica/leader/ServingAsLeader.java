@@ -8,19 +8,21 @@ import io.paddock.server.replica.connection.Resumption;
 import io.paddock.server.replica.connection.SessionMarker;
 import io.paddock.server.replica.connection.SessionOwner;
 import io.paddock.server.replica.context.StepTime;
+import io.paddock.server.replica.leader.HeldRequests.Kind;
 import io.paddock.server.replica.requests.Attachments;
+import io.paddock.server.replica.requests.PendingRequest;
 import io.paddock.server.replica.requests.PendingRequests;
 import io.paddock.server.replica.requests.Serving;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.leader.SyncRounds;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.peer.LinkWindow;
 import io.paddock.server.zab.wire.ForwardedRequest;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import io.paddock.server.zab.wire.Revalidation;
 import io.paddock.server.zab.wire.Touch;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -45,14 +47,7 @@ public final class ServingAsLeader implements Serving {
 
     private final Reconnects reconnects;
 
-    /**
-     * What came while there was no number to give or no room, and all that came behind it, in its order: a session has to find all that
-     * it has asked for before. As much as the servers take from their clients.
-     */
-    private final ArrayDeque<Runnable> held = new ArrayDeque<>();
-
-    /** The oldest of them is being carried out. */
-    private boolean releasing;
+    private final HeldRequests held;
 
     private boolean stopping;
 
@@ -68,6 +63,7 @@ public final class ServingAsLeader implements Serving {
         this.leading = leading;
         this.sequencer = sequencer;
         this.reconnects = new Reconnects(leading, sequencer, time, logDelayMs);
+        this.held = new HeldRequests(this::mayPropose, leading::linksHaveRoom);
         this.attachments = attachments;
         this.requests = requests;
         this.committedSessions = committedSessions;
@@ -97,34 +93,36 @@ public final class ServingAsLeader implements Serving {
     }
 
     private void release() {
-        while (!held.isEmpty() && mayPropose()) {
-            releasing = true;
-            held.remove().run();
-            releasing = false;
-        }
+        held.release();
+        requests.sendWaiting();
     }
 
     private boolean mayPropose() {
         return leading.accepts() && leading.hasRoom() && !sequencer.isPaused();
     }
 
-    private boolean holds(Runnable request) {
-        return !releasing && (!held.isEmpty() || !mayPropose()) && held.add(request);
+    /** While the connections are full, this server's clients get as much of the queue as a learner's smallest window. */
+    @Override
+    public boolean takesWrites() {
+        return held.bytesFrom(SyncRounds.HERE) < LinkWindow.BYTES_MIN || leading.linksHaveRoom();
+    }
+
+    private void submitOwn(Kind kind, long sessionId, long bytes, Runnable action) {
+        held.submit(new HeldRequests.Request(kind, SyncRounds.HERE, sessionId, bytes, action));
     }
 
     @Override
-    public void openSession(long id, int timeoutMs, ClientConnection connection) {
-        if (holds(() -> openSession(id, timeoutMs, connection))) {
-            return;
-        }
-        sequencer.openSession(id, timeoutMs, connection);
+    public void openSession(long id, int timeoutMs, ClientConnection connection, boolean mayGoFirst) {
+        Kind kind = mayGoFirst ? Kind.NEW_SESSION : Kind.ORDERED;
+        submitOwn(kind, id, 1, () -> sequencer.openSession(id, timeoutMs, connection));
     }
 
     @Override
     public void resumeSession(Resumption resumption) {
-        if (holds(() -> resumeSession(resumption))) {
-            return;
-        }
+        submitOwn(Kind.RECONNECT, resumption.sessionId(), 1, () -> resume(resumption));
+    }
+
+    private void resume(Resumption resumption) {
         long id = resumption.sessionId();
         if (!sequencer
                 .sessions()
@@ -168,9 +166,11 @@ public final class ServingAsLeader implements Serving {
 
     @Override
     public void write(WriteRequest request, ClientConnection connection, long token) {
-        if (!holds(() -> write(request, connection, token))) {
-            propose(request, connection, token);
-        }
+        submitOwn(
+                Kind.WRITE,
+                request.sessionId(),
+                PendingRequest.bytesOf(request),
+                () -> propose(request, connection, token));
     }
 
     private void propose(WriteRequest request, SessionOwner owner, long token) {
@@ -180,10 +180,8 @@ public final class ServingAsLeader implements Serving {
 
     @Override
     public void sync(WriteRequest request) {
-        if (holds(() -> sync(request))) {
-            return;
-        }
-        leading.onSessionSync(request.sessionId(), SyncRounds.HERE, request.origin(), effects);
+        long id = request.sessionId();
+        submitOwn(Kind.ORDERED, id, 1, () -> leading.onSessionSync(id, SyncRounds.HERE, request.origin(), effects));
     }
 
     @Override
@@ -233,20 +231,32 @@ public final class ServingAsLeader implements Serving {
             return;
         }
         // Read now: whoever sends what is malformed loses this link, not a later one.
-        Runnable request = switch (packet.type()) {
-            case REVALIDATE -> revalidation(link, packet);
-            case REQUEST -> forwarded(link, packet);
-            default -> null;
-        };
-        if (request != null && !holds(request)) {
-            request.run();
+        switch (packet.type()) {
+            case REVALIDATE -> onRevalidation(link, packet);
+            case REQUEST -> onForwarded(link, packet);
+            case PROBE -> onProbe(link, packet);
+            default -> {}
         }
     }
 
-    private Runnable revalidation(long link, QuorumPacket packet) {
+    private void submit(Kind kind, long link, long sessionId, QuorumPacket packet, Runnable action) {
+        long bytes = packet.data() == null ? 1 : packet.data().length;
+        held.submit(new HeldRequests.Request(kind, link, sessionId, bytes, action));
+    }
+
+    /** A probe that follows no held request measures the bare round trip, so it must not wait for the requests of other servers. */
+    private void onProbe(long link, QuorumPacket probe) {
+        if (held.bytesFrom(link) == 0) {
+            effects.send(link, probe);
+        } else {
+            submit(Kind.ORDERED, link, 0, probe, () -> effects.send(link, probe));
+        }
+    }
+
+    private void onRevalidation(long link, QuorumPacket packet) {
         Revalidation.Question question = Revalidation.Question.read(packet.data());
         touched(question.sessionId(), time.nowMs()); // The rest may be held.
-        return () -> {
+        submit(Kind.RECONNECT, link, question.sessionId(), packet, () -> {
             boolean valid = sequencer
                     .sessions()
                     .resume(
@@ -269,28 +279,35 @@ public final class ServingAsLeader implements Serving {
             } else {
                 reconnects.answerInOrder(link, () -> respond.accept(SessionMarker.NO_TOKEN));
             }
-        };
+        });
     }
 
-    /** Null for what no client may ask for. */
-    private Runnable forwarded(long link, QuorumPacket packet) {
+    /** Ignores what no client may ask for. */
+    private void onForwarded(long link, QuorumPacket packet) {
         ForwardedRequest request = ForwardedRequest.read(packet.data());
+        long id = request.sessionId();
         OpCode type = request.opCode() == ForwardedRequest.KEEPER_MULTI ? OpCode.MULTI : OpCode.of(request.opCode());
         if (type == OpCode.SYNC && packet.zxid() == ForwardedRequest.SESSION_SYNC) {
-            return () -> leading.onSessionSync(request.sessionId(), link, null, effects);
+            submit(Kind.ORDERED, link, id, packet, () -> leading.onSessionSync(id, link, null, effects));
         } else if (type == OpCode.SYNC) {
-            return () -> leading.onSync(link, null, effects);
+            submit(Kind.ORDERED, link, id, packet, () -> leading.onSync(link, null, effects));
         } else if (type == OpCode.CREATE_SESSION) {
             int timeoutMs = request.readBody().int32();
-            return () -> sequencer.openSession(request.sessionId(), timeoutMs, new SessionOwner.AtLearner(link));
+            Kind kind = packet.zxid() == ForwardedRequest.MAY_GO_FIRST ? Kind.NEW_SESSION : Kind.ORDERED;
+            submit(
+                    kind,
+                    link,
+                    id,
+                    packet,
+                    () -> sequencer.openSession(id, timeoutMs, new SessionOwner.AtLearner(link)));
         } else if (type != null && (type.kind() == OpCode.Kind.WRITE || isRefusedToClients(type))) {
             // Decoded only when it is proposed: a held multi would take many times its size.
-            return () -> propose(
+            Runnable write = () -> propose(
                     decode(type, request, packet),
                     new SessionOwner.AtLearner(link),
                     usesMarkers() ? packet.zxid() : SessionMarker.NO_TOKEN);
+            submit(Kind.WRITE, link, id, packet, write);
         }
-        return null;
     }
 
     /** ZooKeeper's learners forward these and wait for a transaction. It must be an error: no ZooKeeper can read a check outside a multi. */

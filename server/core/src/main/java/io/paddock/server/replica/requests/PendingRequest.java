@@ -6,6 +6,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.server.replica.connection.Attachment;
 import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.SessionMarker;
+import io.paddock.server.replica.stream.ClientWrite;
 import io.paddock.server.txn.KeeperOutcomes;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Outcome;
@@ -31,6 +32,9 @@ public final class PendingRequest implements WriteRequest.Origin {
     private final ClientConnection connection;
     private final Attachment attachment;
 
+    /** True for the session of a new client. The upgrade of a local session must stay behind that session's earlier writes. */
+    private boolean isNewSession;
+
     /** Whether the request went to the leader with a fencing token. */
     private boolean fenced;
 
@@ -48,11 +52,22 @@ public final class PendingRequest implements WriteRequest.Origin {
         this.attachment = attachment;
     }
 
-    /** Returns the request that creates a global session, for a new client or in place of a local session. */
+    static PendingRequest newSession(long number, Attachment attachment) {
+        PendingRequest creation = creation(number, attachment);
+        creation.isNewSession = true;
+        return creation;
+    }
+
+    /** Returns the request that creates a global session in place of a local session. */
     static PendingRequest creation(long number, Attachment attachment) {
         WriteRequest request =
                 new WriteRequest(null, attachment.sessionId(), 0, OpCode.CREATE_SESSION, null, List.of());
         return new PendingRequest(number, request, attachment.connection(), attachment);
+    }
+
+    /** Returns the size of the request as its client sent it, and at least 1. */
+    public static long bytesOf(WriteRequest request) {
+        return request.origin() instanceof ClientWrite write ? Math.max(1, write.frameBytes()) : 1;
     }
 
     long number() {
@@ -69,6 +84,10 @@ public final class PendingRequest implements WriteRequest.Origin {
 
     boolean isSync() {
         return request.type() == OpCode.SYNC;
+    }
+
+    boolean isNewSession() {
+        return isNewSession;
     }
 
     public boolean createsSession() {
@@ -99,7 +118,7 @@ public final class PendingRequest implements WriteRequest.Origin {
             serving.sync(new WriteRequest(
                     this, sessionId, request.cxid(), OpCode.SYNC, request.body(), request.identities()));
         } else if (createsSession()) {
-            serving.openSession(sessionId, attachment.timeoutMs(), connection);
+            serving.openSession(sessionId, attachment.timeoutMs(), connection, isNewSession);
         } else {
             long token = attachment != null && serving.usesMarkers() ? attachment.token() : SessionMarker.NO_TOKEN;
             fenced = token != SessionMarker.NO_TOKEN;

@@ -17,8 +17,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -27,6 +29,9 @@ import java.util.stream.Stream;
  *
  * <p>A leader proposes the writes of one server in the order in which they were sent. So only the oldest pending write can match a
  * committed transaction. The same is true after a leader change, because the new leader's history contains a prefix of the sent writes.
+ * Only the creation of a new client's session may overtake writes.
+ *
+ * <p>While the role takes no writes, they wait in a {@link FairQueue}. They have not left this server yet, so their order may still change.
  *
  * <p>Between two leaders, the server can keep its client connections open. During this <em>hold</em>, new requests are queued. Afterwards,
  * the queued requests and the uncommitted writes are sent to the new leader.
@@ -44,10 +49,14 @@ public final class PendingRequests {
 
     /** The writes that were sent to a leader, oldest first. */
     private final ArrayDeque<PendingRequest> writes = new ArrayDeque<>();
+    /** The new sessions that were sent to a leader, by ID. */
+    private final Map<Long, PendingRequest> newSessions = new LinkedHashMap<>();
     /** The syncs that were sent to a leader. */
     private final Set<PendingRequest> syncs = new LinkedHashSet<>();
     /** The requests that were submitted during a hold, while the server keeps its connections open without a leader. */
     private final List<PendingRequest> unsent = new ArrayList<>();
+
+    private final FairQueue waiting = new FairQueue();
 
     /** Null during a hold. */
     private Serving serving = Serving.NOBODY;
@@ -64,12 +73,8 @@ public final class PendingRequests {
     // From clients.
 
     public void createSession(Attachment attachment) {
-        createSession(submitted++, attachment);
-    }
-
-    private void createSession(long number, Attachment attachment) {
         attachments.makeGlobal(attachment);
-        submit(PendingRequest.creation(number, attachment));
+        submit(PendingRequest.newSession(submitted++, attachment));
     }
 
     public void write(WriteRequest request, ClientConnection connection) {
@@ -91,16 +96,47 @@ public final class PendingRequests {
     private void submit(PendingRequest request) {
         if (serving == null) {
             unsent.add(request);
+        } else if (mustWait(request)) {
+            waiting.add(request);
         } else if (serving != Serving.NOBODY) {
-            // Upgrade a local session only when its request is really sent. If the request is dropped during a hold,
-            // the session must still be local.
-            if (request.isAttached() && locals.mustBecomeGlobal(request.request())) {
-                locals.handOver(request.request().sessionId());
-                createSession(request.number(), request.attachment());
-            }
-            (request.isSync() ? syncs : writes).add(request);
-            request.sendTo(serving);
+            send(request);
         }
+    }
+
+    private boolean mustWait(PendingRequest request) {
+        if (request.isSync() || request.isNewSession()) {
+            return waiting.hasRequestOf(request.request().sessionId());
+        }
+        return !waiting.isEmpty() || !serving.takesWrites();
+    }
+
+    /** Sends as many of the waiting requests as the role takes. */
+    public void sendWaiting() {
+        while (!waiting.isEmpty() && serving.takesWrites()) {
+            PendingRequest request = waiting.remove();
+            // A reconnect does not wait here, so the writes of the older connection must not follow it (G5).
+            if (request.isAttached() || request.isSync() || request.request().type() == OpCode.CLOSE_SESSION) {
+                send(request);
+            } else {
+                drop(request);
+            }
+        }
+    }
+
+    private void send(PendingRequest request) {
+        // Upgrade a local session only when its request is really sent. If the request is dropped during a hold,
+        // the session must still be local.
+        if (request.isAttached() && locals.mustBecomeGlobal(request.request())) {
+            locals.handOver(request.request().sessionId());
+            attachments.makeGlobal(request.attachment());
+            send(PendingRequest.creation(request.number(), request.attachment()));
+        }
+        if (request.isNewSession()) {
+            newSessions.put(request.request().sessionId(), request);
+        } else {
+            (request.isSync() ? syncs : writes).add(request);
+        }
+        request.sendTo(serving);
     }
 
     /** Drops the request. The client gets no response, and the event loop closes the connection. */
@@ -117,7 +153,11 @@ public final class PendingRequests {
 
     /** Removes and returns the write that became this committed transaction, or returns null. */
     public PendingRequest take(LoggedTxn txn) {
-        if (!writes.isEmpty() && writes.peek().isResultOf(txn)) {
+        PendingRequest newSession =
+                newSessions.isEmpty() ? null : newSessions.get(txn.header().sessionId());
+        if (newSession != null && newSession.isResultOf(txn)) {
+            return newSessions.remove(txn.header().sessionId());
+        } else if (!writes.isEmpty() && writes.peek().isResultOf(txn)) {
             PendingRequest taken = writes.remove();
             if (taken.createsSession()) {
                 locals.endUpgrade(taken.request().sessionId());
@@ -166,17 +206,18 @@ public final class PendingRequests {
 
     /** The number of writes that were sent to a leader and are not committed here. */
     public int sentWrites() {
-        return writes.size();
+        return writes.size() + newSessions.size();
     }
 
-    /** The number of requests that wait for a new leader. */
+    /** The number of requests that wait for a new leader, or for a slow connection between servers. */
     public int unsent() {
-        return unsent.size();
+        return unsent.size() + waiting.size();
     }
 
     /** Keeps all requests, and sends none until {@link #resume}. */
     public void hold() {
         serving = null;
+        unsent.addAll(waiting.removeAll());
         barrierPassed = false;
     }
 
@@ -191,12 +232,17 @@ public final class PendingRequests {
 
     /** Closes the connections of all sent writes, because the same leader may still commit them. */
     public void giveUpSentWrites() {
-        writes.forEach(write -> attachments.close(write.attachment(), CloseReason.UNKNOWN_OUTCOME));
+        sent().forEach(write -> attachments.close(write.attachment(), CloseReason.UNKNOWN_OUTCOME));
+    }
+
+    private Stream<PendingRequest> sent() {
+        return Stream.concat(writes.stream(), newSessions.values().stream());
     }
 
     /** Sends all requests to a new role, in their original order. Returns the number of writes that were sent for a second time. */
     public int resume(Serving next) {
-        int repeated = (int) writes.stream().filter(PendingRequest::isAttached).count();
+        int repeated = (int) sent().filter(PendingRequest::isAttached).count();
+        unsent.addAll(newSessions.values());
         List<PendingRequest> all = Stream.of(writes, syncs, unsent)
                 .flatMap(Collection::stream)
                 .sorted(Comparator.comparingLong(PendingRequest::number))
@@ -223,6 +269,8 @@ public final class PendingRequests {
     private void forgetRequests() {
         barrierPassed = false;
         writes.clear();
+        newSessions.clear();
+        waiting.removeAll();
         syncs.clear();
         unsent.clear();
     }

@@ -39,10 +39,11 @@ final class RequestForwarder {
         return link;
     }
 
-    QuorumPacket open(long sessionId, int timeoutMs) {
+    QuorumPacket open(long sessionId, int timeoutMs, boolean mayGoFirst) {
         byte[] timeout = new WireOutput(4).int32(timeoutMs).toByteArray();
         ForwardedRequest forwarded = new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), timeout);
-        return new QuorumPacket(PacketType.REQUEST.code(), -1, forwarded.toBytes(), null);
+        long zxid = mayGoFirst ? ForwardedRequest.MAY_GO_FIRST : -1;
+        return new QuorumPacket(PacketType.REQUEST.code(), zxid, forwarded.toBytes(), null);
     }
 
     /** @param zxid of the packet: the fencing token of a write */

@@ -22,8 +22,11 @@ public interface Serving extends ClientSide {
     /** The world knows of the role now. */
     default void begin() {}
 
-    /** @param id that nobody has, as far as this peer knows */
-    default void openSession(long id, int timeoutMs, ClientConnection connection) {}
+    /**
+     * @param id that nobody has, as far as this peer knows
+     * @param mayGoFirst whether the leader may propose the session before this server's earlier writes
+     */
+    default void openSession(long id, int timeoutMs, ClientConnection connection, boolean mayGoFirst) {}
 
     default void resumeSession(Resumption resumption) {}
 
@@ -36,6 +39,11 @@ public interface Serving extends ClientSide {
 
     /** Whether the leader understands the writes of ClickHouse Keeper's extensions, and {@code raiseVersions}. ZooKeeper does not. */
     default boolean acceptsExtensions() {
+        return true;
+    }
+
+    /** False while writes should wait at this server. The role calls {@link PendingRequests#sendWaiting} when that may have changed. */
+    default boolean takesWrites() {
         return true;
     }
 

@@ -9,12 +9,14 @@ import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.connection.Resumption;
 import io.paddock.server.replica.connection.SessionMarker;
 import io.paddock.server.replica.connection.SessionOwner;
+import io.paddock.server.replica.context.StepTime;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.ObserverMaster;
 import io.paddock.server.zab.learner.ActiveSessions;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.ForwardedRequest;
 import io.paddock.server.zab.wire.QuorumPacket;
 import io.paddock.server.zab.wire.Revalidation;
@@ -32,6 +34,7 @@ import java.util.Map;
 public final class ServingAsLearner implements Serving {
 
     private final RequestForwarder forwarded;
+    private final ForwardingWindow window;
     private final boolean leaderIsOurs;
     private final boolean usesMarkers;
 
@@ -57,7 +60,10 @@ public final class ServingAsLearner implements Serving {
             Map<Long, Integer> sessions,
             Attachments attachments,
             PendingRequests requests,
-            EnsembleEffects effects) {
+            EnsembleEffects effects,
+            ZabOptions options,
+            StepTime time) {
+        this.window = new ForwardingWindow(role, options, time, effects);
         this.forwarded = new RequestForwarder(role.link());
         this.leaderIsOurs = role.leaderIsOurs();
         this.usesMarkers = role.leadership() != null;
@@ -72,8 +78,8 @@ public final class ServingAsLearner implements Serving {
     }
 
     @Override
-    public void openSession(long id, int timeoutMs, ClientConnection connection) {
-        send(forwarded.open(id, timeoutMs));
+    public void openSession(long id, int timeoutMs, ClientConnection connection, boolean mayGoFirst) {
+        send(forwarded.open(id, timeoutMs, mayGoFirst));
     }
 
     @Override
@@ -111,7 +117,17 @@ public final class ServingAsLearner implements Serving {
 
     @Override
     public void write(WriteRequest request, ClientConnection connection, long token) {
-        send(forwarded.packet(request, token));
+        window.send(forwarded.packet(request, token));
+    }
+
+    @Override
+    public boolean takesWrites() {
+        return window.hasRoom();
+    }
+
+    @Override
+    public void onTick() {
+        window.onTick();
     }
 
     @Override
@@ -191,6 +207,10 @@ public final class ServingAsLearner implements Serving {
         switch (packet.type()) {
             case SYNC -> onSyncAnswered(packet);
             case REVALIDATE -> onRevalidated(packet);
+            case PROBE -> {
+                window.onProbeReturned(packet);
+                requests.sendWaiting();
+            }
             default -> requests.onReturned(ForwardedRequest.read(packet.data()));
         }
     }

@@ -78,7 +78,7 @@ public final class Broadcast {
         for (Learner learner : learners.all()) {
             if (forwardsTo(learner)) {
                 learner.proposed(proposal.zxid(), proposal.bytes(), nowMs);
-                effects.send(learner.link(), packet);
+                FollowerWindows.send(learner, packet, nowMs, effects);
             }
         }
     }

@@ -2,6 +2,7 @@ package io.paddock.server.zab.leader;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.space.Capacity;
+import io.paddock.server.zab.peer.LinkWindow;
 import io.paddock.server.zab.wire.LearnerInfo;
 
 /**
@@ -67,13 +68,17 @@ public final class Learner {
     private long silentMs;
 
     private final Pings pings = new Pings();
+    /** Counts the proposals to a follower that serves. Its probes are PINGs. */
+    private final LinkWindow window;
+
     private final SessionReports reports = new SessionReports();
     private final LeaderAges.Exchange ages = new LeaderAges.Exchange();
 
     /** What the last of its syncs waits for. */
     private long syncBarrier;
 
-    Learner(long link, long nowMs) {
+    Learner(long link, LinkWindow window, long nowMs) {
+        this.window = window;
         this.link = link;
         this.linkedMs = nowMs;
         this.lastHeardMs = nowMs;
@@ -282,6 +287,10 @@ public final class Learner {
 
     SessionReports reports() {
         return reports;
+    }
+
+    LinkWindow window() {
+        return window;
     }
 
     public Pings pings() {

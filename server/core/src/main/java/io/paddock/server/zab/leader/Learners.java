@@ -8,6 +8,7 @@ import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.history.SyncPlan;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.peer.LinkWindow;
 import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.CapacityPacket;
@@ -168,7 +169,7 @@ public final class Learners {
     }
 
     public void add(long link, long nowMs) {
-        byLink.put(link, new Learner(link, nowMs));
+        byLink.put(link, new Learner(link, new LinkWindow(self.options()), nowMs));
     }
 
     /** Something has got through on that link, if it is one of a learner. */
@@ -248,7 +249,7 @@ public final class Learners {
     }
 
     public void ask(Learner learner, long epoch, EnsembleEffects effects) {
-        ask(learner, epoch, new LeaderInfo(true, leadership, true, self.guard().fingerprint()), effects);
+        ask(learner, epoch, new LeaderInfo(true, leadership, true, self.guard().fingerprint()).withProbes(), effects);
     }
 
     public void ask(Learner learner, long epoch, LeaderInfo info, EnsembleEffects effects) {
@@ -490,7 +491,7 @@ public final class Learners {
         }
     }
 
-    private static void ping(Learner learner, long zxid, ReportConfirmation confirmation, EnsembleEffects effects) {
+    static void ping(Learner learner, long zxid, ReportConfirmation confirmation, EnsembleEffects effects) {
         if (learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0) {
             learner.pinged();
             byte[] data = learner.reports().confirm(confirmation);

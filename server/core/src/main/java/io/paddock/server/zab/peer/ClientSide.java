@@ -15,10 +15,10 @@ public interface ClientSide {
     /** An instance that does nothing, used until the role serves clients. */
     ClientSide NOBODY = new ClientSide() {};
 
-    /** Called when a learner forwards a client request or reports its active sessions: REQUEST, REVALIDATE or PING. */
+    /** Called when a learner forwards a client request or reports its active sessions: REQUEST, REVALIDATE, PROBE or PING. */
     default void onRequested(long connectionId, QuorumPacket packet) {}
 
-    /** Called on a learner with the leader's response: SYNC or REVALIDATE. An observer master may also return a refused REQUEST. */
+    /** Called on a learner with the leader's response: SYNC, REVALIDATE or PROBE. An observer master may also return a refused REQUEST. */
     default void onAnswered(QuorumPacket packet) {}
 
     /**

@@ -119,6 +119,14 @@ public record ZabOptions(
         return Math.max(heartbeatGapMs(), Math.min(confirmationTimeoutMs(), tickMs / 2));
     }
 
+    /**
+     * How long a packet may wait behind writes on its way to another server ({@link LinkWindow}). With five voters, a report and its
+     * confirmation take up to three PING intervals and pass four queues, and all that must fit into {@link #confirmationTimeoutMs}.
+     */
+    public long queueMs() {
+        return confirmationTimeoutMs() / 10;
+    }
+
     /** Of that time between two of its ticks, what a leader can hold against others. */
     public long watchedMs(long betweenTicksMs) {
         return Math.min(betweenTicksMs, heartbeatGapMs());

@@ -22,6 +22,9 @@ public record ForwardedRequest(long sessionId, int cxid, int opCode, byte[] byte
      */
     public static final long SESSION_SYNC = -2;
 
+    /** Instead of the zxid -1, in a createSession: the leader may propose it before this learner's earlier writes. Older leaders ignore it. */
+    public static final long MAY_GO_FIRST = -3;
+
     /**
      * The operation code of a multi that contains Keeper's extensions. ZooKeeper's learners forward any multi unread, and could not respond to such a
      * one. So under the usual code, the leader treats it as malformed.

@@ -22,16 +22,19 @@ import io.paddock.common.wire.WireOutput;
  * @param extensions both flags in {@value #EXTENSIONS}: the leader understands the writes of ClickHouse Keeper's extensions, and {@code raiseVersions}
  * @param recovery the fingerprint of the recovery that the leader's data descends from; 0 if there is none, or the leader does not say
  * @param sessionAges the flag {@value #SESSION_AGES}: the leader sends the ages of sessions to this learner
+ * @param probes the flag {@value #PROBES}: the leader responds to {@link PacketType#PROBE}
  */
-public record LeaderInfo(boolean ours, Leadership leadership, boolean extensions, int recovery, boolean sessionAges) {
+public record LeaderInfo(
+        boolean ours, Leadership leadership, boolean extensions, int recovery, boolean sessionAges, boolean probes) {
 
     private static final int OURS = 0x5041_4431;
     private static final int EXTENSIONS = 1 | 2;
     private static final int SESSION_AGES = 4;
+    private static final int PROBES = 32;
 
-    /** A leader that sends no session ages. */
+    /** A leader that sends no session ages, and takes no probes. */
     public LeaderInfo(boolean ours, Leadership leadership, boolean extensions, int recovery) {
-        this(ours, leadership, extensions, recovery, false);
+        this(ours, leadership, extensions, recovery, false, false);
     }
 
     /** The short form, without flags. A leader sends it at a zxid rollover, and before a recovered snapshot. */
@@ -52,11 +55,20 @@ public record LeaderInfo(boolean ours, Leadership leadership, boolean extensions
         int flags = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
         int recovery = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
         return new LeaderInfo(
-                ours, leadership, (flags & EXTENSIONS) == EXTENSIONS, recovery, (flags & SESSION_AGES) != 0);
+                ours,
+                leadership,
+                (flags & EXTENSIONS) == EXTENSIONS,
+                recovery,
+                (flags & SESSION_AGES) != 0,
+                (flags & PROBES) != 0);
     }
 
     public LeaderInfo withSessionAges(boolean sendsAges) {
-        return new LeaderInfo(ours, leadership, extensions, recovery, sendsAges);
+        return new LeaderInfo(ours, leadership, extensions, recovery, sendsAges, probes);
+    }
+
+    public LeaderInfo withProbes() {
+        return new LeaderInfo(ours, leadership, extensions, recovery, sessionAges, true);
     }
 
     public byte[] toBytes() {
@@ -67,7 +79,7 @@ public record LeaderInfo(boolean ours, Leadership leadership, boolean extensions
         if (leadership != null) {
             out.int64(leadership.firstEpoch()).int64(leadership.markersAfterEpoch());
         }
-        int flags = (extensions ? EXTENSIONS : 0) | (sessionAges ? SESSION_AGES : 0);
+        int flags = (extensions ? EXTENSIONS : 0) | (sessionAges ? SESSION_AGES : 0) | (probes ? PROBES : 0);
         if (flags != 0 || recovery != 0) {
             out.int32(flags);
         }

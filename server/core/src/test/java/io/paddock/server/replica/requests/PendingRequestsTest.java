@@ -59,7 +59,7 @@ class PendingRequestsTest {
         List<OpCode> sent = new ArrayList<>();
         Serving leader = new Serving() {
             @Override
-            public void openSession(long id, int timeoutMs, ClientConnection from) {
+            public void openSession(long id, int timeoutMs, ClientConnection from, boolean mayGoFirst) {
                 sent.add(OpCode.CREATE_SESSION);
             }
 

@@ -1,0 +1,134 @@
+package io.paddock.server.zab.peer;
+
+import java.util.ArrayDeque;
+
+/**
+ * Limits the bytes that a server has in flight to another server, so that a packet waits behind them for about
+ * {@link ZabOptions#queueMs} at most (decision 0052).
+ *
+ * <p>The sender puts <em>probes</em> between its writes, and the receiver responds to each one without waiting for its disk. A response
+ * proves that all earlier bytes have left every buffer and relay on the way. A probe on a connection that is empty in both directions measures the <em>base</em>
+ * round trip, and whatever a later probe takes longer is queueing. The window is what the connection delivers in the base round trip plus
+ * the allowed queueing time.
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class LinkWindow {
+
+    /** The first and the smallest window. A write of any size may be sent while the window is not full. */
+    public static final long BYTES_MIN = 32 << 10;
+
+    /** Per round trip, while there is hardly a queue. Probes are half a window apart, so a factor above 2 also makes them rare. */
+    private static final int GROWTH = 3;
+
+    /** The header of a write's packet, and its COMMIT. */
+    private static final int OVERHEAD_BYTES = 40;
+
+    /** A probe or a response behind more bytes than this may have waited for them, so it says little about the base round trip. */
+    private static final long QUIET_BYTES_MAX = BYTES_MIN / 4;
+
+    private static final long UNKNOWN = -1;
+
+    /** The byte counts are those at the time when the probe was sent. */
+    private record Probe(long number, long sentMs, long sentBytes, long inFlightBytes, long receivedBytes) {}
+
+    private final long queueMs;
+    private final long validMs;
+    private final ArrayDeque<Probe> probes = new ArrayDeque<>();
+
+    private long sentBytes;
+    private long probedBytes;
+    private long deliveredBytes;
+    private long receivedBytes;
+
+    private long windowBytes = BYTES_MIN;
+    private long measuredMs;
+    private long baseMs = UNKNOWN;
+    private long lastResponseMs;
+    private long lastRoundTripMs;
+
+    /**
+     * True if even the smallest window takes too long. Either the connection is very slow or its round trip has grown, and only a probe on
+     * the empty connection can tell which.
+     */
+    private boolean draining;
+
+    public LinkWindow(ZabOptions options) {
+        this.queueMs = options.queueMs();
+        this.validMs = options.syncLimitMs();
+    }
+
+    public boolean isFull() {
+        return draining ? inFlightBytes() > 0 : inFlightBytes() >= windowBytes;
+    }
+
+    private long inFlightBytes() {
+        return sentBytes - deliveredBytes;
+    }
+
+    /** Whether a probe must precede the next write, which has that size, to measure the base round trip. */
+    public boolean needsProbeBefore(long bytes) {
+        boolean isFirst = baseMs == UNKNOWN && probes.isEmpty();
+        return isFirst ? inFlightBytes() + bytes > QUIET_BYTES_MAX : draining && inFlightBytes() == 0;
+    }
+
+    public void onSent(long bytes) {
+        sentBytes += bytes + OVERHEAD_BYTES;
+    }
+
+    /** A write has arrived in the other direction. */
+    public void onReceived(long bytes) {
+        receivedBytes += bytes;
+    }
+
+    /** Ask after each write and each response. A full window then always has a probe in flight. */
+    public boolean needsProbe() {
+        long unprobedBytes = sentBytes - probedBytes;
+        return unprobedBytes >= windowBytes / 2 || (draining && unprobedBytes > 0 && probes.isEmpty());
+    }
+
+    /** Whether a periodic probe could change anything. Without one, a long trickle of writes would count as one burst. */
+    public boolean needsPeriodicProbe() {
+        return sentBytes > probedBytes || windowBytes > BYTES_MIN;
+    }
+
+    /** The number must be higher than that of every earlier probe. */
+    public void onProbeSent(long number, long nowMs) {
+        probes.add(new Probe(number, nowMs, sentBytes, inFlightBytes(), receivedBytes));
+        probedBytes = sentBytes;
+        draining &= inFlightBytes() > 0;
+    }
+
+    /** The receiver has responded to all probes up to that number. */
+    public void onResponse(long number, long nowMs) {
+        while (!probes.isEmpty() && probes.peek().number <= number) {
+            Probe probe = probes.remove();
+            deliveredBytes = probe.sentBytes;
+            adapt(probe, nowMs);
+        }
+    }
+
+    private void adapt(Probe probe, long nowMs) {
+        long bytes = probe.inFlightBytes;
+        long ownMs = nowMs - probe.sentMs;
+        // A probe that was sent late during a long write returns soon, but the previous probe shows how long those
+        // bytes took.
+        long roundTripMs = bytes > 0 && probe.sentMs <= lastResponseMs ? Math.max(ownMs, lastRoundTripMs) : ownMs;
+        lastResponseMs = nowMs;
+        lastRoundTripMs = ownMs;
+
+        boolean wasLate = roundTripMs > baseMs + queueMs;
+        boolean wasAlone = bytes == 0 && receivedBytes - probe.receivedBytes <= QUIET_BYTES_MAX;
+        if (wasAlone || baseMs == UNKNOWN || ownMs < baseMs) {
+            baseMs = ownMs;
+        }
+        long queuedMs = roundTripMs - baseMs;
+        long fitsBytes = queuedMs <= queueMs / GROWTH ? GROWTH * bytes : bytes * (baseMs + queueMs) / roundTripMs;
+        // A window that the writers have not needed for long says nothing about the connection any more.
+        if (wasLate || fitsBytes >= windowBytes || nowMs - measuredMs > validMs) {
+            windowBytes = Math.max(BYTES_MIN, fitsBytes);
+            measuredMs = nowMs;
+        }
+        draining = queuedMs > queueMs && (draining || (bytes >= BYTES_MIN && fitsBytes < BYTES_MIN));
+    }
+}

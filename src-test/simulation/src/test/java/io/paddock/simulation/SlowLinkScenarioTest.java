@@ -1,0 +1,362 @@
+package io.paddock.simulation;
+
+import static io.paddock.simulation.ClientStage.A;
+import static io.paddock.simulation.ClientStage.B;
+import static io.paddock.simulation.ClientStage.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.Acl;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.SetData;
+import io.paddock.common.protocol.Sync;
+import io.paddock.server.replica.context.SessionScope;
+import io.paddock.simulation.BusyLinks.Conditions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Links with little bandwidth, with the shipped limits (L14, decision 0052). The voter with the highest id leads. */
+class SlowLinkScenarioTest {
+    private static final long SLOW = 200_000;
+    private static final long FAST = 1_000_000_000;
+    /** Takes 100 ms on a slow link. */
+    private static final int WRITE_BYTES = 20_000;
+    /** So many writes take 4 s on a slow link. */
+    private static final int BACKLOG = 40;
+    /** A few queues, and far less than the backlog. */
+    private static final long SOON_MS = 1_500;
+
+    private Stage stage;
+    private ClientStage clients;
+
+    // The queues are short.
+
+    @Test
+    void writersAtTheLeaderSlowNobodyElse() {
+        start(3, 0);
+        saturate(3L, 3L).run();
+    }
+
+    @Test
+    void writersSlowNobodyElseWhileAFollowerIsDown() {
+        start(3, 0);
+        stage.peer(1).kill("maintenance");
+        saturate(3L, 3L).run();
+    }
+
+    @Test
+    void writersAtFiveVotersAndAnObserverSlowNobodyElse() {
+        start(5, 1);
+        saturate(1L, 2L, 5L, 6L).run();
+    }
+
+    @Test
+    void aSlowLinkToTheLeaderSlowsOnlyTheWritersOfItsFollower() {
+        start(3, 0);
+        BusyLinks links = saturate(1L, 1L);
+        clients.network().removeLimits();
+        clients.network().limit(1, 3, SLOW);
+        links.run();
+    }
+
+    @Test
+    void writesThatTakeLongerThanTheLimitGoOneByOne() {
+        start(3, 0);
+        links(new Conditions(SLOW, 0, List.of(3L), 4 * WRITE_BYTES, 12))
+                .limitLinks()
+                .run();
+    }
+
+    @Test
+    void aQueueInTheOtherDirectionIsNotTakenForALongRoundTrip() {
+        start(3, 0);
+        stage.peer(2).kill("maintenance");
+        ClientSession writer = clients.connect(3);
+        clients.network().limitLinksOf(3, SLOW);
+        // For 0.9 s, the responses to the leader's heartbeats wait behind this write, which the leader refuses.
+        clients.connect(1).send(new SetData(Path.of("/missing"), new byte[9 * WRITE_BYTES], -1));
+        stage.pass(300);
+        for (int i = 0; i < 8; i++) {
+            writer.send(new SetData(A, new byte[4 * WRITE_BYTES], -1));
+        }
+        for (int ms = 0; ms < 2_000; ms += 10) {
+            stage.pass(10);
+            assertThat(stage.peer(3).outstanding()).isLessThanOrEqualTo(2);
+        }
+    }
+
+    @Test
+    void aWindowFromFasterTimesIsForgotten() {
+        start(3, 0);
+        sendBacklog(clients.connect(1));
+        sendBacklog(clients.connect(1));
+        clients.settle();
+        stage.pass(11_000);
+        BusyLinks links = saturate(1L, 1L);
+        clients.network().removeLimits();
+        clients.network().limit(1, 3, SLOW);
+        links.run();
+    }
+
+    @Test
+    void aWindowShrinksWithTheBandwidth() {
+        start(3, 0);
+        BusyLinks links = links(new Conditions(15 * SLOW, 0, List.of(3L), WRITE_BYTES, BACKLOG));
+        links.limitLinks().startWriters();
+        stage.pass(500);
+        clients.network().limitLinksOf(3, SLOW);
+        stage.pass(4_000);
+        assertThat(msUntil(() -> clients.connect(3))).isLessThan(500);
+    }
+
+    // Other writers keep their throughput.
+
+    @Test
+    void aLongFatLinkKeepsItsThroughput() {
+        for (long sid : List.of(1L, 3L)) {
+            assertThat(writesOverDistance(sid, 25, WRITE_BYTES))
+                    .isGreaterThan(writesOverDistance(sid, 25, 1) * 95 / 100);
+        }
+    }
+
+    @Test
+    void aVeryLongLinkReachesItsThroughputInAFewRoundTrips() {
+        assertThat(writesOverDistance(1, 300, WRITE_BYTES)).isGreaterThan(writesOverDistance(1, 300, 1) * 95 / 100);
+    }
+
+    /** Tiny writes never fill a window, so they show the throughput without one. */
+    private long writesOverDistance(long sid, long delayMs, int writeBytes) {
+        start(3, 0);
+        BusyLinks links = links(new Conditions(FAST, delayMs, List.of(sid), writeBytes, 16))
+                .limitLinks();
+        stage.pass(3_000);
+        links.startWriters();
+        stage.pass(12 * delayMs);
+        return writesWithin(links, 50 * delayMs);
+    }
+
+    @Test
+    void aRoundTripThatGrowsIsNotTakenForAQueue() {
+        start(3, 0);
+        BusyLinks links = links(new Conditions(FAST, 25, List.of(3L), WRITE_BYTES, 16));
+        links.limitLinks().startWriters();
+        stage.pass(300);
+        clients.network().lengthen(200);
+        stage.pass(5_000);
+        assertThat(writesWithin(links, 4_200)).isGreaterThanOrEqualTo(16 * 10);
+    }
+
+    @Test
+    void aSlowDiskIsNotTakenForAQueue() {
+        start(3, 0);
+        stage.simulation().peers().values().forEach(peer -> peer.storage().fsyncTakes(1_000));
+        ClientSession writer = clients.connect(1);
+        sendBacklog(writer);
+        stage.pass(200);
+        assertThat(stage.peer(3).outstanding()).isEqualTo(BACKLOG);
+    }
+
+    @Test
+    void aSlowOrHungMinorityDoesNotSlowTheQuorum() {
+        start(5, 0);
+        ClientSession writer = clients.connect(5);
+        clients.network().limitLinksOf(1, SLOW);
+        stage.peer(2).pause(5_000);
+        sendBacklog(writer);
+        assertThat(msUntil(() -> awaitResponses(writer))).isLessThan(200);
+    }
+
+    @Test
+    void aClientOfAFollowerThatFallsBehindKeepsItsSession() {
+        start(3, 0);
+        ClientSession idle = clients.pinging(clients.connect(1, 4_000));
+        clients.network().limitLinksOf(1, SLOW / 4);
+        sendBacklog(clients.connect(3));
+        stage.await("the follower sends its client away", () -> !idle.isEstablished());
+        clients.reconnect(idle, 2);
+    }
+
+    // The order of waiting requests.
+
+    @Test
+    void aSmallWriteDoesNotWaitForTheBacklogOfAnotherSession() {
+        for (long sid : List.of(1L, 3L)) {
+            startSlow();
+            ClientSession polite = clients.connect(sid);
+            sendBacklog(clients.connect(sid));
+            stage.pass(300);
+            assertThat(msUntilResponse(polite, set(B))).isLessThan(SOON_MS);
+        }
+    }
+
+    @Test
+    void aSmallWriteDoesNotWaitForTheBacklogOfAnotherServer() {
+        start(3, 1);
+        ClientSession polite = clients.connect(3);
+        clients.network().limitLinksOf(1, SLOW);
+        clients.network().limitLinksOf(2, SLOW);
+        sendBacklog(clients.connect(4));
+        stage.pass(300);
+        assertThat(msUntilResponse(polite, set(B))).isLessThan(SOON_MS);
+    }
+
+    @Test
+    void newSessionsAndReconnectsDoNotWaitForHeldWrites() {
+        startWithBacklogFromZooKeeper();
+        for (long sid : List.of(2L, 3L)) {
+            ClientSession writer = clients.newClient(30_000, ClientSession.ANYBODY);
+            assertThat(msUntil(() -> clients.reconnect(writer, sid))).isLessThan(600);
+            writer.send(set(B));
+            stage.pass(20);
+            ClientSession client = clients.newClient(30_000, ClientSession.ANYBODY);
+            assertThat(msUntil(() -> clients.reconnect(client, sid))).isLessThan(600);
+            assertThat(msUntil(() -> clients.move(client, sid))).isLessThan(600);
+        }
+        clients.settle();
+    }
+
+    @Test
+    void reconnectsAtOneLearnerStayInOrder() {
+        startWithBacklogFromZooKeeper();
+        ClientSession writer = clients.connect(2);
+        ClientSession reader = clients.connect(2);
+        writer.send(set(B));
+        stage.pass(20);
+        for (ClientSession client : List.of(writer, reader)) {
+            client.abandon();
+            client.connect(stage.peer(2), 0);
+            stage.pass(20);
+        }
+        stage.await("both have their sessions", () -> writer.isEstablished() && reader.isEstablished());
+    }
+
+    @Test
+    void aReconnectStaysBehindTheHeldWritesOfItsSession() {
+        start(stageOf(3, 0).withoutMarkers());
+        ClientSession client = clients.connect(3);
+        clients.network().limitLinksOf(3, SLOW);
+        sendBacklog(client);
+        stage.pass(300);
+        ClientSession twin = clients.twinOf(client, 30_000);
+        client.abandon();
+        clients.reconnect(twin, 3);
+        long zxid = stage.peer(3).tree().lastZxid();
+        stage.pass(SOON_MS);
+        assertThat(stage.peer(3).tree().lastZxid()).isEqualTo(zxid);
+    }
+
+    @Test
+    void theWaitingWritesOfAnOlderConnectionAreDropped() {
+        start(stageOf(3, 0).withoutMarkers());
+        ClientSession client = clients.connect(1);
+        clients.network().limitLinksOf(3, SLOW);
+        sendBacklog(client);
+        stage.pass(300);
+        clients.move(client, 1);
+        stage.pass(SOON_MS);
+        clients.settle();
+    }
+
+    @Test
+    void aSyncStaysBehindTheWaitingWritesOfItsSession() {
+        startSlow();
+        ClientSession client = clients.connect(1);
+        sendBacklog(client);
+        client.send(new Sync(A));
+        awaitResponses(client);
+        clients.requireKept(client);
+    }
+
+    @Test
+    void theUpgradeOfALocalSessionStaysBehindItsEarlierWrites() {
+        Stage withLocalSessions = stageOf(3, 0);
+        withLocalSessions.simulation().world().workload().useSessionScope(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+        start(withLocalSessions);
+        clients.network().limit(3, 1, SLOW);
+        clients.network().limit(3, 2, SLOW);
+        sendBacklog(clients.connect(3));
+        stage.pass(300);
+        ClientSession client = clients.connect(1);
+        client.send(set(B));
+        client.send(new Create(OpCode.CREATE, Path.of("/lock"), new byte[1], Acl.OPEN, 1, 0));
+        awaitResponses(client);
+        clients.requireKept(client);
+    }
+
+    @Test
+    void waitingWritesSurviveALeaderChange() {
+        startSlow();
+        ClientSession client = clients.connect(1);
+        sendBacklog(client);
+        stage.pass(500);
+        clients.replaceLeader(1, 2);
+        clients.requireKept(client);
+    }
+
+    private static Stage stageOf(int voters, int observers) {
+        return Stage.of(Members.majority(voters, observers), 0, Variant.USUAL, ServerOptions.SHIPPED.zab());
+    }
+
+    private void start(int voters, int observers) {
+        start(stageOf(voters, observers));
+    }
+
+    private void start(Stage newStage) {
+        stage = newStage;
+        clients = new ClientStage(stage);
+    }
+
+    private void startSlow() {
+        start(3, 0);
+        clients.network().limitLinksOf(3, SLOW);
+    }
+
+    /** Server 1 forwards its writes without a limit, so the leader holds them. */
+    private void startWithBacklogFromZooKeeper() {
+        Stage mixed = stageOf(3, 0);
+        mixed.peer(1).space().imitateZooKeeper();
+        start(mixed);
+        clients.network().limit(3, 1, SLOW);
+        clients.network().limit(3, 2, SLOW);
+        sendBacklog(clients.connect(1));
+        stage.pass(100);
+    }
+
+    private BusyLinks links(Conditions conditions) {
+        return new BusyLinks(stage.simulation(), conditions, new Luck(1));
+    }
+
+    private BusyLinks saturate(Long... writersAt) {
+        return links(new Conditions(SLOW, 0, List.of(writersAt), WRITE_BYTES, BACKLOG))
+                .limitLinks();
+    }
+
+    private static void sendBacklog(ClientSession writer) {
+        for (int i = 0; i < BACKLOG; i++) {
+            writer.send(new SetData(A, new byte[WRITE_BYTES], -1));
+        }
+    }
+
+    private long writesWithin(BusyLinks links, long ms) {
+        long before = links.writes();
+        stage.pass(ms);
+        return links.writes() - before;
+    }
+
+    private void awaitResponses(ClientSession client) {
+        stage.await(client + " has all responses", () -> client.unanswered() == 0);
+    }
+
+    private long msUntilResponse(ClientSession client, ClientRequest request) {
+        client.send(request);
+        return msUntil(() -> awaitResponses(client));
+    }
+
+    private long msUntil(Runnable wait) {
+        long startMs = stage.nowMs();
+        wait.run();
+        return stage.nowMs() - startMs;
+    }
+}
