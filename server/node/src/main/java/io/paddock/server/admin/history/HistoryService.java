@@ -10,6 +10,7 @@ import io.paddock.server.storage.history.HistorySearch;
 import io.paddock.server.storage.history.HistorySource;
 import io.paddock.server.storage.history.PastSubtree;
 import io.paddock.server.storage.history.ReadAccess;
+import io.paddock.server.storage.history.SearchCache;
 import io.paddock.server.storage.recovery.DataDirs;
 import java.io.IOException;
 import java.util.Iterator;
@@ -82,6 +83,9 @@ public final class HistoryService {
     private final DataDirs directories;
     private final long memoryBytes;
     private final ThreadPoolExecutor thread;
+
+    /** Accessed only by {@link #thread}. */
+    private final SearchCache cache = new SearchCache();
 
     /** An export stays in the heap until its receiver has read it, so only one export is allowed at a time. */
     private final Semaphore exports = new Semaphore(1);
@@ -167,8 +171,8 @@ public final class HistoryService {
         try {
             long zxid = committedZxid();
             awaitLog();
-            result.complete(
-                    work.run(new HistorySource(disk, directories, zxid, memoryBytes, new SearchThrottle(result))));
+            result.complete(work.run(
+                    new HistorySource(disk, directories, zxid, memoryBytes, new SearchThrottle(result), cache)));
         } catch (Refused | CancellationException e) {
             result.completeExceptionally(e);
         } catch (ReadAccess.Unavailable e) {

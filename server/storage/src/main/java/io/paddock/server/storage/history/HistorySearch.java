@@ -3,6 +3,7 @@ package io.paddock.server.storage.history;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.history.HistoryPage.Gap;
+import io.paddock.server.storage.history.RetainedLogs.Segment;
 import io.paddock.server.storage.history.ZnodeChange.State;
 import io.paddock.server.txn.Txn;
 import java.io.IOException;
@@ -65,6 +66,10 @@ public final class HistorySearch {
     private HistoryPage page() throws IOException {
         int log = logs.logOf(query.before().zxid());
         while (log >= oldestLog() && next == null) {
+            if (ephemerals == null && !logs.mayOverlap(log, query.sinceMs(), query.untilMs())) {
+                log--;
+                continue;
+            }
             NewestMatches matches = findMatches(log);
             boolean hasOlderLogs = ephemerals == null && log > oldestLog();
             if (readable == null) {
@@ -112,8 +117,7 @@ public final class HistorySearch {
         long counted = logs.transactions();
         NewestMatches matches = newMatches();
         if (ephemerals == null) { // Otherwise the rest can end before this log, which would then look unrelated.
-            logs.scan(log, rest.before().zxid(), matches);
-            unrelatedLogs.set(log, !matches.metPath());
+            scanFromNewest(log, matches);
         }
         if (matches.metUnlistedClose() || ephemerals != null) {
             counted = logs.transactions();
@@ -121,6 +125,21 @@ public final class HistorySearch {
         }
         transactions += logs.transactions() - counted;
         return matches;
+    }
+
+    /** Reads only as much of the log's end as the matches need. */
+    private void scanFromNewest(int log, NewestMatches matches) throws IOException {
+        for (Segment segment : logs.segments(log, rest.before().zxid())) {
+            logs.scan(segment, matches);
+            matches.endSegment();
+            if (segment.start().offset() == 0) {
+                unrelatedLogs.set(log, !matches.metPath());
+            } else if (matches.hasDropped()
+                    || matches.metUnlistedClose()
+                    || segment.start().latestMsBefore() < query.sinceMs()) {
+                return;
+            }
+        }
     }
 
     private NewestMatches newMatches() {

@@ -11,9 +11,10 @@ import java.util.function.LongConsumer;
  *     server must determine it before the search lists the files.
  * @param memoryBytes the heap that a search may use, in addition to the buffer for one record
  * @param onRead receives the number of bytes read, about every 256 KiB. It may block to throttle the search, or throw to abort it.
+ * @param cache should be the same for all pages of a search
  */
 public record HistorySource(
-        Disk disk, DataDirs directories, long committedZxid, long memoryBytes, LongConsumer onRead) {
+        Disk disk, DataDirs directories, long committedZxid, long memoryBytes, LongConsumer onRead, SearchCache cache) {
 
     /**
      * The value of {@code committedZxid} if no running server can supply it. The files alone do not show whether their last transactions
@@ -21,12 +22,22 @@ public record HistorySource(
      */
     public static final long UNKNOWN = Long.MAX_VALUE;
 
+    /** Creates a source with an empty cache. */
+    public HistorySource(Disk disk, DataDirs directories, long committedZxid, long memoryBytes, LongConsumer onRead) {
+        this(disk, directories, committedZxid, memoryBytes, onRead, new SearchCache());
+    }
+
     /**
      * Returns the read limit for one page. When the search reaches it, the page ends after the current log even if it is not full. So a
      * request takes seconds regardless of the number of logs. The lookup of previous values may read the same amount again.
      */
     long pageReadBytes() {
         return Math.min(1 << 30, 2048 * pageBytes());
+    }
+
+    /** Returns the distance between the places in a log at which a later scan can begin. It is just below two buffers of a log reader. */
+    long startSpacingBytes() {
+        return Math.min(480 << 10, pageBytes() / 8);
     }
 
     /** Returns the total size of the newest logs that a user with restricted {@link ReadAccess} may search. */

@@ -5,13 +5,12 @@ import io.paddock.server.storage.history.ZnodeChange.Mode;
 import io.paddock.server.txn.Txn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Collects the newest changes that match a {@link HistoryQuery} while a log is scanned from old to new. It stores only the position of each
+ * Collects the newest changes that match a {@link HistoryQuery} while a log is scanned from old to new, in one or more segments. It stores only the position of each
  * change, not its data. Owned by the searching thread.
  */
 final class NewestMatches implements ChangeVisitor {
@@ -27,6 +26,10 @@ final class NewestMatches implements ChangeVisitor {
     private final int limit;
     private final long pathBytesMax;
     private final ArrayDeque<LoggedChange> matches = new ArrayDeque<>();
+
+    /** The matches of the earlier, newer segments, newest first. */
+    private final List<LoggedChange> newer = new ArrayList<>();
+
     private final Map<Path, Long> owners = new HashMap<>();
     private long ownerBytes;
     private long pathBytes;
@@ -51,15 +54,27 @@ final class NewestMatches implements ChangeVisitor {
             return;
         } else if (readable != null && !readable.mayAllow(change)) {
             return;
+        } else if (newer.size() == limit) {
+            dropped = true;
+            return;
         }
-        LoggedChange copy = matches.size() == limit ? dropOldest() : new LoggedChange();
+        LoggedChange copy = newer.size() + matches.size() == limit ? dropOldest() : new LoggedChange();
         copy.copyFrom(change);
         copy.keptPath = readable == null ? null : change.path();
         matches.add(copy);
         pathBytes += bytesOf(copy);
-        while (pathBytes > pathBytesMax && matches.size() > 1) {
+        while (pathBytes > pathBytesMax && matches.size() > (newer.isEmpty() ? 1 : 0)) {
             dropOldest();
         }
+    }
+
+    /** Prepares for a segment that is older than all changes so far. */
+    void endSegment() {
+        while (!matches.isEmpty()) {
+            newer.add(matches.removeLast());
+        }
+        owners.clear();
+        ownerBytes = 0;
     }
 
     /**
@@ -108,9 +123,8 @@ final class NewestMatches implements ChangeVisitor {
     }
 
     List<LoggedChange> newestFirst() {
-        List<LoggedChange> list = new ArrayList<>(matches);
-        Collections.reverse(list);
-        return list;
+        endSegment();
+        return newer;
     }
 
     private LoggedChange dropOldest() {

@@ -3,6 +3,7 @@ package io.paddock.server.storage.history;
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.storage.history.RetainedLogs.Segment;
 import io.paddock.server.storage.history.ZnodeChange.Cause;
 import io.paddock.server.storage.history.ZnodeChange.Mode;
 import io.paddock.server.storage.history.ZnodeChange.State;
@@ -93,6 +94,7 @@ final class PreviousStates {
         int next;
     }
 
+    private final HistorySource source;
     private final RetainedLogs logs;
     private final HistoryQuery query;
 
@@ -110,6 +112,7 @@ final class PreviousStates {
 
     PreviousStates(HistorySource source, RetainedLogs logs, HistoryQuery query, BitSet unrelatedLogs) {
         this.unrelatedLogs = unrelatedLogs;
+        this.source = source;
         this.logs = logs;
         this.query = query;
         this.bytesLeft = source.pageBytes();
@@ -124,13 +127,34 @@ final class PreviousStates {
         List<Lookup> all = changes.stream()
                 .map(change -> new Lookup(change, Part.replacedBy(change, query)))
                 .toList();
-        List<Lookup> needed = all.stream().filter(lookup -> lookup.part != null).toList();
+        List<Lookup> needed = new ArrayList<>(all);
+        needed.removeIf(lookup -> lookup.part == null);
+        skipOrdinaryDeletes(needed);
         searchLogs(new ArrayList<>(needed));
         searchSnapshots(needed);
         return all.stream()
                 .filter(lookup -> query.routine() || !lookup.deletesOwnEphemeral())
                 .map(lookup -> lookup.found == null ? lookup.change : lookup.change.withBefore(lookup.found))
                 .toList();
+    }
+
+    /**
+     * Removes the deletes that certainly are not a session's deletes of its own ephemerals. A first page does without the filter, because
+     * most searches have no second page that would profit from it.
+     */
+    private void skipOrdinaryDeletes(List<Lookup> needed) throws IOException {
+        List<Lookup> deletes =
+                needed.stream().filter(lookup -> lookup.part == Part.MODE).toList();
+        if (!query.routine() && !query.before().equals(Position.END) && !deletes.isEmpty()) {
+            EphemeralParents parents = EphemeralParents.of(
+                    source,
+                    logs,
+                    query,
+                    deletes.get(deletes.size() - 1).zxid(),
+                    deletes.get(0).zxid());
+            needed.removeIf(lookup ->
+                    lookup.part == Part.MODE && !parents.mayOwn(lookup.change.session(), lookup.change.path()));
+        }
     }
 
     private void searchLogs(List<Lookup> open) throws IOException {
@@ -140,22 +164,31 @@ final class PreviousStates {
             if (log < logs.oldest()) {
                 return;
             }
-            if (!unrelatedLogs.get(log)) {
-                want(open);
-                logs.scan(log, open.get(0).zxid(), this::onChange);
-            }
-            for (Lookup lookup : open) {
-                if (lookup.write != null && lookup.write.zxid >= logs.startOfRun(lookup.zxid())) {
-                    Txn txn = logs.read(lookup.write);
-                    lookup.owner = lookup.write.session;
-                    lookup.found = txn == null ? State.NONE : keep(lookup.part, State.of(txn, bytesLeft));
+            for (Segment segment : logs.segments(log, open.get(0).zxid())) {
+                if (!open.isEmpty()) {
+                    search(segment, open);
                 }
             }
-            long first = logs.firstZxid(log);
-            open.removeIf(lookup -> lookup.write != null || logs.startOfRun(lookup.zxid()) > first);
-            if (logs.bytesRead() > readBytesEnd) {
-                deferToSnapshot(open, first);
+        }
+    }
+
+    /** Removes the lookups that need no older segment. */
+    private void search(Segment segment, List<Lookup> open) throws IOException {
+        if (!unrelatedLogs.get(segment.log())) {
+            want(open);
+            logs.scan(segment, this::onChange);
+        }
+        for (Lookup lookup : open) {
+            if (lookup.write != null && lookup.write.zxid >= logs.startOfRun(lookup.zxid())) {
+                Txn txn = logs.read(lookup.write);
+                lookup.owner = lookup.write.session;
+                lookup.found = txn == null ? State.NONE : keep(lookup.part, State.of(txn, bytesLeft));
             }
+        }
+        long first = segment.start().zxid();
+        open.removeIf(lookup -> lookup.write != null || logs.startOfRun(lookup.zxid()) > first);
+        if (logs.bytesRead() > readBytesEnd) {
+            deferToSnapshot(open, first);
         }
     }
 

@@ -2,9 +2,11 @@ package io.paddock.server.storage.history;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
+import io.paddock.common.wire.BigEndian;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.history.HistoryPage.Gap;
+import io.paddock.server.storage.history.SearchCache.Start;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.log.LogFormat;
@@ -58,6 +60,9 @@ final class RetainedLogs implements Closeable {
      * {@link HistorySource#committedZxid}.
      */
     private record EpochEnd(long zxid, boolean committed) {}
+
+    /** The transactions of one log from a start up to a zxid. */
+    record Segment(int log, Start start, long lastZxid) {}
 
     private final HistorySource source;
     private final RetainedSnapshots snapshots;
@@ -177,7 +182,7 @@ final class RetainedLogs implements Closeable {
     /** Whether the logs have a transaction with this zxid. */
     boolean holds(long zxid) throws IOException {
         int log = logOf(zxid);
-        Scan scan = log < 0 ? null : run(log, zxid, change -> {});
+        Scan scan = log < 0 ? null : run(segments(log, zxid).get(0), change -> {});
         return scan != null && scan.last == zxid;
     }
 
@@ -190,7 +195,7 @@ final class RetainedLogs implements Closeable {
         }
         long lastPossible = Zxid.of(epoch, Zxid.COUNTER_MAX);
         if (!epochEnds.containsKey(epoch)) {
-            scan(logOf(lastPossible), lastPossible, change -> {});
+            scan(segments(logOf(lastPossible), lastPossible).get(0), change -> {});
             epochEnds.putIfAbsent(epoch, new EpochEnd(zxid, false));
         }
         EpochEnd end = epochEnds.get(epoch);
@@ -204,15 +209,54 @@ final class RetainedLogs implements Closeable {
      * @return false if the log was purged
      */
     boolean scan(int log, long lastZxid, ChangeVisitor visitor) throws IOException {
-        return run(log, lastZxid, visitor) != null;
+        return scan(new Segment(log, startsOf(log).get(0), lastZxid), visitor);
     }
 
-    private Scan run(int log, long lastZxid, ChangeVisitor visitor) throws IOException {
-        if (!open(log)) {
+    /** Passes the changes of a segment to the visitor. Returns false if the log was purged. */
+    boolean scan(Segment segment, ChangeVisitor visitor) throws IOException {
+        return run(segment, visitor) != null;
+    }
+
+    /**
+     * Divides a log up to a zxid into segments, newest first. Each is twice as long as the one before, so a caller that stops early reads
+     * at most about twice what it needs. A log can be divided only as far as an earlier scan has read it.
+     */
+    List<Segment> segments(int log, long lastZxid) {
+        List<Start> starts = startsOf(log);
+        long lastOwn = log + 1 < logs.size() ? firstZxid(log + 1) - 1 : source.committedZxid();
+        int index = starts.size() - 1;
+        while (index > 0 && starts.get(index).zxid() > Math.min(lastZxid, lastOwn)) {
+            index--;
+        }
+        List<Segment> segments = new ArrayList<>(List.of(new Segment(log, starts.get(index), lastZxid)));
+        for (int length = 1; index > 0; length *= 2) {
+            long last = starts.get(index).zxid() - 1;
+            index = Math.max(0, index - length);
+            segments.add(new Segment(log, starts.get(index), last));
+        }
+        return segments;
+    }
+
+    /**
+     * False if this log and the next one both begin before the range of time, or both after it. Times follow the order of the zxids, unless
+     * a leader's clock was wrong.
+     */
+    boolean mayOverlap(int log, long sinceMs, long untilMs) {
+        long firstMs = logs.get(log).firstTimeMs;
+        long nextMs = log + 1 < logs.size() ? logs.get(log + 1).firstTimeMs : Long.MAX_VALUE;
+        return Math.max(firstMs, nextMs) >= sinceMs && Math.min(firstMs, nextMs) <= untilMs;
+    }
+
+    private List<Start> startsOf(int log) {
+        return source.cache().starts(logs.get(log).file.path(), firstZxid(log), logs.get(log).firstTimeMs);
+    }
+
+    private Scan run(Segment segment, ChangeVisitor visitor) throws IOException {
+        if (!open(segment.log)) {
             return null;
         }
         long size = openFile.size();
-        Scan scan = new Scan(log, Math.min(lastZxid, source.committedZxid()), visitor);
+        Scan scan = new Scan(segment, visitor);
         try {
             scan.readRecords();
         } catch (IOException e) {
@@ -301,16 +345,25 @@ final class RetainedLogs implements Closeable {
         /** Null for the newest log. */
         private final Log nextLog;
 
+        private final Start start;
+        private final List<Start> starts;
         private long last;
+
+        /** The latest time of the log's records up to {@link #last}. */
+        private long latestMs;
+
         private boolean stopped;
         private long corruptOffset = -1;
 
-        Scan(int log, long lastWanted, ChangeVisitor visitor) {
-            this.log = log;
-            this.lastWanted = lastWanted;
+        Scan(Segment segment, ChangeVisitor visitor) {
+            this.log = segment.log;
+            this.lastWanted = Math.min(segment.lastZxid, source.committedZxid());
             this.visitor = visitor;
             this.nextLog = log + 1 < logs.size() ? logs.get(log + 1) : null;
-            this.last = firstZxid(log) - 1;
+            this.start = segment.start;
+            this.starts = startsOf(log);
+            this.last = start.zxid() - 1;
+            this.latestMs = start.latestMsBefore();
         }
 
         void readRecords() throws IOException {
@@ -319,7 +372,8 @@ final class RetainedLogs implements Closeable {
             TailCheck tailCheck = new TailCheck(
                     source.disk(), logs.get(log).file.path(), nextLog == null ? TailCheck.NEWEST : nextLog.file.zxid());
             LogFileReader reader = newReader();
-            long reported = 0;
+            reader.skipTo(start.offset());
+            long reported = start.offset();
             while (!stopped && last < lastOwn && reader.next()) {
                 if (reader.zxid() > lastOwn) {
                     return;
@@ -331,7 +385,7 @@ final class RetainedLogs implements Closeable {
                     reported = reader.offset();
                 }
             }
-            source.onRead().accept(reader.offset() - reported);
+            source.onRead().accept(Math.max(0, reader.offset() - reported));
             if (!stopped && last < lastOwn) {
                 corruptOffset = tailCheck.corruptOffset(reader, last);
             }
@@ -353,6 +407,12 @@ final class RetainedLogs implements Closeable {
             if (zxid > lastWanted) {
                 return;
             }
+            if (zxid == last + 1
+                    && reader.offset() - starts.get(starts.size() - 1).offset() >= source.startSpacingBytes()) {
+                source.cache().add(starts, new Start(zxid, reader.offset(), latestMs));
+            }
+            latestMs =
+                    Math.max(latestMs, BigEndian.int64(reader.window(), reader.payloadStart() + TxnSplitter.TIME_AT));
             last = zxid;
             transactions++;
             bytesRead += reader.payloadBytes();

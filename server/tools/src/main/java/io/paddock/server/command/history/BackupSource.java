@@ -8,6 +8,7 @@ import io.paddock.server.storage.history.HighestNumbers;
 import io.paddock.server.storage.history.HistoryPage;
 import io.paddock.server.storage.history.HistoryQuery;
 import io.paddock.server.storage.history.Position;
+import io.paddock.server.storage.history.SearchCache;
 import io.paddock.server.storage.recovery.DataDirs;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param backups newest first; not empty
  */
-record BackupSource(Path folder, List<BackupFiles> backups, Progress progress) implements Source {
+record BackupSource(Path folder, List<BackupFiles> backups, Progress progress, SearchCache cache) implements Source {
 
     @Override
     public Map<String, Object> page(Map<String, String> parameters) throws IOException {
@@ -41,7 +42,8 @@ record BackupSource(Path folder, List<BackupFiles> backups, Progress progress) i
             gaps.add(new HistoryPage.Gap(backup.lastZxid(), newerSnapshotZxid + 1, "no backup has them"));
         }
         Position start = new Position(backup.snapshotZxid() + 1, 0);
-        if (next == null && indexBefore(start, index + 1) < backups.size()) {
+        boolean reachesSince = page.oldest() != null && page.oldest().timeMs() < query.sinceMs();
+        if (next == null && !reachesSince && indexBefore(start, index + 1) < backups.size()) {
             next = start;
         }
         return HistoryFields.of(
@@ -88,6 +90,7 @@ record BackupSource(Path folder, List<BackupFiles> backups, Progress progress) i
     }
 
     private DirectorySource filesOf(BackupFiles backup) {
-        return new DirectorySource(new DataDirs(backup.directory(), backup.directory()), backup.lastZxid(), progress);
+        return new DirectorySource(
+                new DataDirs(backup.directory(), backup.directory()), backup.lastZxid(), progress, cache);
     }
 }

@@ -14,6 +14,7 @@ import io.paddock.server.storage.history.HistoryQuery;
 import io.paddock.server.storage.history.HistorySearch;
 import io.paddock.server.storage.history.HistorySource;
 import io.paddock.server.storage.history.PastSubtree;
+import io.paddock.server.storage.history.SearchCache;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.tree.Tree;
@@ -27,7 +28,8 @@ import java.util.Map;
  *
  * @param committedZxid the last zxid that is known to be committed; {@link HistorySource#UNKNOWN} for a server's files
  */
-record DirectorySource(DataDirs directories, long committedZxid, Progress progress) implements Source {
+record DirectorySource(DataDirs directories, long committedZxid, Progress progress, SearchCache cache)
+        implements Source {
 
     @Override
     public Map<String, Object> page(Map<String, String> parameters) throws IOException {
@@ -79,9 +81,15 @@ record DirectorySource(DataDirs directories, long committedZxid, Progress progre
         }
         progress.begin("Reading the logs", total);
         long[] read = {0};
-        return new HistorySource(disk, directories, committedZxid, HeapBudget.SHARES.treeBytes(), bytes -> {
-            read[0] += bytes;
-            progress.at(read[0]);
-        });
+        return new HistorySource(
+                disk,
+                directories,
+                committedZxid,
+                HeapBudget.SHARES.treeBytes(),
+                bytes -> {
+                    read[0] += bytes;
+                    progress.at(read[0]);
+                },
+                cache);
     }
 }

@@ -7,6 +7,7 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.remote.MemberSearch;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.history.HistorySource;
+import io.paddock.server.storage.history.SearchCache;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class SourceOptions {
         Path snapshots = filesIn(directory);
         List<BackupFiles> backups = BackupFiles.newestFirst(directory);
         if (!backups.isEmpty()) {
-            return new BackupSource(directory, backups, terminal.progress());
+            return new BackupSource(directory, backups, terminal.progress(), new SearchCache());
         }
         Path logs = logDirectory == null ? snapshots : filesIn(logDirectory);
         if (LogFile.list(new FileDisk(), logs).isEmpty()) {
@@ -49,7 +50,8 @@ final class SourceOptions {
                             ? " If the server has a dataLogDir, name it with --log-dir."
                             : " Compare --log-dir with the dataLogDir in zoo.cfg."));
         }
-        return new DirectorySource(new DataDirs(snapshots, logs), HistorySource.UNKNOWN, terminal.progress());
+        return new DirectorySource(
+                new DataDirs(snapshots, logs), HistorySource.UNKNOWN, terminal.progress(), new SearchCache());
     }
 
     /** Returns the data directory, in which the server may have recorded its sessions in a journal. Null without {@code --dir}. */

@@ -1,0 +1,58 @@
+package io.paddock.server.storage.history;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a history search keeps for the next page, so that the pages together read the files only a few times. It describes only committed
+ * transactions, which never change, and takes at most about 2 MB. Used by one search at a time.
+ */
+public final class SearchCache {
+
+    private static final int STARTS_MAX = 20_000;
+
+    /**
+     * A record at which a scan can begin. Unless it is the first record of its log, it directly follows the transaction {@code zxid - 1}.
+     *
+     * @param offset 0 for the first record
+     * @param latestMsBefore the latest time of the earlier records in the log
+     */
+    record Start(long zxid, long offset, long latestMsBefore) {}
+
+    /** The time distinguishes a log from an earlier file with the same name. */
+    private record LogId(Path file, long firstTimeMs) {}
+
+    /** The least recently used log comes first. */
+    private final Map<LogId, List<Start>> starts = new LinkedHashMap<>(16, 0.75f, true);
+
+    private int count;
+
+    /** Null until a search has needed it. */
+    EphemeralParents ephemeralParents;
+
+    /** Returns the known starts of a log, oldest first. The first is the start of the file. */
+    List<Start> starts(Path file, long firstZxid, long firstTimeMs) {
+        List<Start> known = starts.computeIfAbsent(new LogId(file, firstTimeMs), unknown -> new ArrayList<>());
+        if (known.isEmpty()) {
+            add(known, new Start(firstZxid, 0, Long.MIN_VALUE));
+        }
+        return known;
+    }
+
+    /** Appends a start to the latest result of {@link #starts}, unless that log alone fills the cache. */
+    void add(List<Start> known, Start start) {
+        while (count >= STARTS_MAX && starts.size() > 1) {
+            Iterator<List<Start>> oldestFirst = starts.values().iterator();
+            count -= oldestFirst.next().size();
+            oldestFirst.remove();
+        }
+        if (count < STARTS_MAX) {
+            known.add(start);
+            count++;
+        }
+    }
+}
