@@ -189,13 +189,16 @@ final class TreeWriter {
     }
 
     void setAcl(int n, List<Acl> acl, int aversion) {
-        znode.unpack(znodes.packed(n));
-        int oldId = znode.aclId;
-        znode.aclId = acls.acquire(acl);
-        acls.release(oldId);
-        flipDigest(n, NodeDigest.ofAversionChange(znode.aversion ^ aversion));
-        znode.aversion = aversion;
-        znodes.replace(n, znode.pack());
+        byte[] packed = znodes.packed(n);
+        int aclId = acls.acquire(acl);
+        acls.release(Znode.aclId(packed));
+        flipDigest(n, NodeDigest.ofAversionChange(Znode.aversion(packed) ^ aversion));
+        if (!znodes.mayOverwrite(n) || !Znode.tryOverwriteAcl(packed, aclId, aversion)) {
+            znode.unpack(packed);
+            znode.aclId = aclId;
+            znode.aversion = aversion;
+            znodes.replace(n, znode.pack());
+        }
     }
 
     void restore(Path path, byte[] data, List<Acl> acl, StatPersisted stat) {

@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
  * A znode outside and inside its packed form. The form is one byte array: flags int8; length of
  * the name int8 (int32 with {@link #LONG_NAME}); name; czxid, ctime int64; then, each if its flag is set, ACL id int32,
  * owner int64, {version int32, mzxid, mtime int64}, aversion int32; the data up to the end. What is absent has the value
- * it was born with. The name comes first since every look-up compares it. Only {@link #tryOverwrite} changes what an array says, so
+ * it was born with. The name comes first since every look-up compares it. Only {@link #tryOverwrite} and {@link #tryOverwriteAcl} change what an array says, so
  * nobody keeps one beyond the gate but a frozen image, or who has it by {@link #lendData}.
  *
  * <p>An object of this class is the form taken apart, to be changed and packed again; its owner reuses it. Reading goes
@@ -28,6 +28,9 @@ final class Znode {
 
     private static final int CHANGED_BYTES = 4 + 8 + 8;
     private static final int SHORT_NAME_MAX = 255;
+
+    /** A znode with this much data always has the fields that a setAcl changes, so that the small request need not copy the data. */
+    private static final int LARGE_DATA_BYTES = 1 << 10;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -120,6 +123,7 @@ final class Znode {
                 | (owner != 0 ? OWNER : 0)
                 | (version != 0 || mzxid != czxid || mtime != ctime ? CHANGED : 0)
                 | (aversion != 0 ? AVERSION : 0)
+                | reservedFields(dataLength)
                 | (leftOut ? LEFT_OUT : 0);
         byte[] packed = withoutStat(flags, nameIn, nameFrom, nameLength, dataIn, dataFrom, dataLength);
         nameIn = null;
@@ -155,7 +159,21 @@ final class Znode {
         return true;
     }
 
-    /** That array is never overwritten from now on. Readers may do this at the same time: they all write the same. */
+    private static int reservedFields(int dataLength) {
+        return dataLength >= LARGE_DATA_BYTES ? ACL | AVERSION : 0;
+    }
+
+    /** Writes what a setAcl changes into a packed form. Returns false and writes nothing if the form lacks these fields. */
+    static boolean tryOverwriteAcl(byte[] packed, int aclId, int aversion) {
+        if ((packed[0] & (ACL | AVERSION)) != (ACL | AVERSION)) {
+            return false;
+        }
+        INT.set(packed, fields(packed) + 16, aclId);
+        INT.set(packed, fields(packed) + aversionOffset(packed[0]), aversion);
+        return true;
+    }
+
+    /** The data in that array is never overwritten from now on. Readers may do this at the same time: they all write the same. */
     static Slice lendData(byte[] packed) {
         if ((packed[0] & LENT) == 0) {
             packed[0] = (byte) (packed[0] | LENT);
@@ -183,7 +201,8 @@ final class Znode {
                 | (aclId != AclTable.OPEN ? ACL : 0)
                 | (BigEndian.int64(in, stat + StatPersisted.OWNER) != 0 ? OWNER : 0)
                 | (change != 0 ? CHANGED : 0)
-                | (BigEndian.int32(in, stat + StatPersisted.AVERSION) != 0 ? AVERSION : 0);
+                | (BigEndian.int32(in, stat + StatPersisted.AVERSION) != 0 ? AVERSION : 0)
+                | reservedFields(dataLength);
         byte[] packed = withoutStat(flags, in, name, nameLength, in, data, Math.max(0, dataLength));
         int at = fields(packed);
         System.arraycopy(in, stat + StatPersisted.CZXID, packed, at, Long.BYTES);

@@ -2,6 +2,7 @@ package io.paddock.server.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.common.Stat;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** New data of the same length overwrites the old array, unless an image still refers to that array. */
+/** A new ACL, or new data of the same length, overwrites the old array, unless an image still refers to that array. */
 class OverwriteTest {
     private record Open(TreeCapture capture, Map<Path, Images.Image> seen) {}
 
@@ -43,6 +44,42 @@ class OverwriteTest {
         assertThat(lent.toArray()).containsExactly(1);
         assertThat(tree.data(node)).containsExactly(2);
         assertThat(set(node, new byte[] {3})).isSameAs(second);
+    }
+
+    @Test
+    void aNewAclNeverCopiesLargeDataUnlessAnImageRefersToIt() {
+        int node = create("/a");
+        byte[] data = new byte[100_000];
+        new Random(1).nextBytes(data);
+        byte[] first = set(node, data);
+        Slice lent = tree.lendData(node);
+        for (List<Acl> acl : List.of(Acl.OPEN, Acl.READ_ONLY, Acl.OPEN, Acl.READ_ONLY)) {
+            tree.setAcl(node, acl, tree.aversion(node) + 1);
+            assertThat(tree.znodes().packed(node)).isSameAs(first);
+            assertThat(tree.acl(node)).isEqualTo(acl);
+            assertThat(tree.digest()).isEqualTo(Images.digest(tree));
+        }
+        assertThat(lent.toArray()).isEqualTo(data);
+
+        try (TreeCapture capture = tree.capture()) {
+            Map<Path, Images.Image> seen = Images.of(capture);
+            tree.setAcl(node, Acl.OPEN, 5);
+            byte[] second = tree.znodes().packed(node);
+            tree.setAcl(node, Acl.READ_ONLY, 6);
+            assertThat(tree.znodes().packed(node)).isSameAs(second);
+            assertThat(Images.of(capture)).isEqualTo(seen);
+        }
+        assertThat(tree.aversion(node)).isEqualTo(6);
+        assertThat(tree.data(node)).isEqualTo(data);
+    }
+
+    @Test
+    void aLargeZnodeFromASnapshotTakesANewAclInPlace() {
+        byte[] packed = Znode.packPersisted(new byte[2_000], 0, 1, 0, 2_000, AclTable.OPEN, 0);
+        assertThat(Znode.aclId(packed)).isEqualTo(AclTable.OPEN);
+        assertThat(Znode.tryOverwriteAcl(packed, 3, 1)).isTrue();
+        assertThat(List.of(Znode.aclId(packed), Znode.aversion(packed), Znode.dataLength(packed)))
+                .containsExactly(3, 1, 2_000);
     }
 
     @Test
