@@ -5,6 +5,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.tree.AclRules;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -155,6 +156,11 @@ public final class AccessRules implements AclRules {
             }
         }
         return false;
+    }
+
+    /** Returns an index that answers {@link #names} for all these identities at once. */
+    public IdentityIndex index(Collection<AuthId> identities) {
+        return new IdentityIndex(identities, schemes::find);
     }
 
     /** Returns the entry without the hash of a password. */

@@ -1,5 +1,7 @@
 package io.paddock.server.access;
 
+import java.util.HexFormat;
+
 /**
  * The first bits of an address, 4 or 16 bytes long: {@code 10.0.0.0/8}, {@code fe80::/10}, or all bits of a plain address.
  * Only numbers are read, never names: a list of permissions must not ask a name server.
@@ -39,6 +41,15 @@ record AddressPrefix(byte[] address, int bits) {
         }
         int rest = bits % Byte.SIZE;
         return rest == 0 || (other[whole] ^ address[whole]) >> Byte.SIZE - rest == 0;
+    }
+
+    /** Returns a text that is equal for the addresses of one family that agree in this many leading bits. */
+    String key(int leadingBits) {
+        byte[] masked = address.clone();
+        for (int i = leadingBits / Byte.SIZE; i < masked.length; i++) {
+            masked[i] &= (byte) (0xff00 >> Math.max(0, leadingBits - i * Byte.SIZE));
+        }
+        return HexFormat.of().formatHex(masked);
     }
 
     private static byte[] parseIpv4(String text) {

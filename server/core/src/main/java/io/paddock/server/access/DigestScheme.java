@@ -36,7 +36,7 @@ final class DigestScheme implements Scheme {
     static final String NAME = "digest";
 
     /** No scheme has this name: no list can hold it, no packet can claim it, and other servers ignore it. */
-    private static final String FURTHER = "digest-further";
+    static final String FURTHER = "digest-further";
 
     /** The default charsets of JVMs: the first since Java 18, before that whatever the locale says. */
     private static final List<Charset> CHARSETS = List.of(

@@ -1,7 +1,14 @@
 package io.paddock.server.access;
 
 import io.paddock.common.AuthId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Scheme {@code ip}: the address that a connection comes from. An ACL names an address or the first bits of one, {@code
@@ -40,6 +47,28 @@ final class IpScheme implements Scheme {
         AddressPrefix prefix = read(id).prefix;
         Known client = read(own);
         return prefix != null && client.isAddress && prefix.matches(client.prefix.address());
+    }
+
+    /** Looks the address up once for each prefix length in use. */
+    @Override
+    public Function<String, Collection<String>> index(Set<String> ids) {
+        Map<Integer, Map<String, List<String>>> byLength = new TreeMap<>();
+        for (String id : ids) {
+            AddressPrefix prefix = AddressPrefix.parse(id);
+            if (prefix != null) {
+                byLength.computeIfAbsent(prefix.bits(), first -> new HashMap<>())
+                        .computeIfAbsent(prefix.key(prefix.bits()), first -> new ArrayList<>())
+                        .add(id);
+            }
+        }
+        return own -> {
+            AddressPrefix client = read(own).prefix;
+            List<String> found = new ArrayList<>();
+            if (client != null) {
+                byLength.forEach((bits, networks) -> found.addAll(networks.getOrDefault(client.key(bits), List.of())));
+            }
+            return found;
+        };
     }
 
     private Known read(String text) {

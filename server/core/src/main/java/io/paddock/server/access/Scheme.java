@@ -1,7 +1,10 @@
 package io.paddock.server.access;
 
 import io.paddock.common.AuthId;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 
 /** What one scheme knows of its identities (client protocol, section 7.3). Immutable. */
 interface Scheme {
@@ -24,6 +27,14 @@ interface Scheme {
     /** Does a connection with its own id match this id of an ACL entry? */
     default boolean matches(String own, String id) {
         return own.equals(id);
+    }
+
+    /**
+     * Indexes the IDs of many entries. For a connection's own ID, the function returns a few candidates, among them all IDs that it
+     * {@link #matches}. Any thread may call the function.
+     */
+    default Function<String, Collection<String>> index(Set<String> ids) {
+        return own -> ids.contains(own) ? List.of(own) : List.of();
     }
 
     /** Do its identities stand in for scheme {@code auth}? */

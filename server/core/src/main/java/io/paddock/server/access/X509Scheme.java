@@ -1,7 +1,11 @@
 package io.paddock.server.access;
 
 import io.paddock.common.AuthId;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -38,6 +42,13 @@ record X509Scheme(boolean subjects, String superUser) implements Scheme {
     @Override
     public boolean matches(String own, String id) {
         return own.equals(id) || own.equals(superUser);
+    }
+
+    @Override
+    public Function<String, Collection<String>> index(Set<String> ids) {
+        return own -> own.equals(superUser)
+                ? ids
+                : Stream.of(own).filter(ids::contains).toList();
     }
 
     @Override

@@ -5,15 +5,18 @@ import io.paddock.common.AuthId;
 import io.paddock.common.Path;
 import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.Identities;
+import io.paddock.server.access.IdentityIndex;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The parsed content of an access policy file, which confines identities to subtrees. In audit mode the server only records what the policy
@@ -34,7 +37,7 @@ public final class Policy {
 
     /**
      * Limits the identities that are matched. Any client can claim thousands of digest identities, and each new identity makes the event
-     * loop match all rules again.
+     * loop match all of them again.
      */
     private static final int IDENTITIES_MAX = 100;
 
@@ -45,6 +48,10 @@ public final class Policy {
     private final List<String> warnings;
     private final AccessRules schemes;
     private final Map<AuthId, PathNode> tries = new LinkedHashMap<>();
+    private final Map<AuthId, List<Path>> prefixes = new LinkedHashMap<>();
+    private final IdentityIndex granteeIndex;
+    private final IdentityIndex networkIndex;
+    private final IdentityIndex auditedIndex;
     private final String fingerprint;
 
     Policy(
@@ -65,8 +72,12 @@ public final class Policy {
         audited.forEach(identity -> lines.add("audit " + identity.scheme() + ":" + identity.id()));
         for (Rule rule : rules) {
             Grants.add(tries.computeIfAbsent(rule.identity, first -> new PathNode()), rule.prefix, rule.permissions);
+            prefixes.computeIfAbsent(rule.identity, first -> new ArrayList<>()).add(rule.prefix);
             lines.add(rule + " " + rule.identity.id());
         }
+        granteeIndex = schemes.index(tries.keySet());
+        networkIndex = schemes.index(networks);
+        auditedIndex = schemes.index(audited);
         try {
             byte[] text = String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
             fingerprint = HexFormat.of()
@@ -82,7 +93,7 @@ public final class Policy {
 
     /** Returns false in audit mode, and for a client that an {@code audit} line names. */
     public boolean isEnforcedFor(List<AuthId> identities) {
-        return enforced && audited.stream().noneMatch(identity -> schemes.names(identity, limitIdentities(identities)));
+        return enforced && auditedIndex.matching(limitIdentities(identities)).isEmpty();
     }
 
     private static List<AuthId> limitIdentities(List<AuthId> identities) {
@@ -129,19 +140,24 @@ public final class Policy {
 
     /** Returns true if the policy lists no networks, or if the address among these identities is in a listed network. Ignores the mode. */
     public boolean admits(List<AuthId> identities) {
-        return networks.isEmpty() || networks.stream().anyMatch(network -> schemes.names(network, identities));
+        return networks.isEmpty() || !networkIndex.matching(identities).isEmpty();
     }
 
-    /** Returns the grants of these identities, ignoring the mode. This compares every identity in the policy, so connections cache the result. */
+    /** Returns the grants of these identities, ignoring the mode. */
     public Grants grantsOf(List<AuthId> identities) {
         if (Identities.isSuper(identities)) {
             return Grants.ALL;
         }
-        List<AuthId> limited = limitIdentities(identities);
-        return new Grants(tries.entrySet().stream()
-                .filter(entry -> schemes.names(entry.getKey(), limited))
-                .map(Map.Entry::getValue)
-                .toArray(PathNode[]::new));
+        return new Grants(granteesAmong(identities).map(tries::get).toArray(PathNode[]::new));
+    }
+
+    /** Returns the roots of the subtrees on which these identities have a grant. */
+    Stream<Path> prefixesOf(List<AuthId> identities) {
+        return granteesAmong(identities).flatMap(grantee -> prefixes.get(grantee).stream());
+    }
+
+    private Stream<AuthId> granteesAmong(List<AuthId> identities) {
+        return granteeIndex.matching(limitIdentities(identities)).stream();
     }
 
     /** Returns the rules that give these identities a permission that the action needs. */

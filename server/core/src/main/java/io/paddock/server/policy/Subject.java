@@ -93,7 +93,7 @@ public final class Subject {
             return false;
         }
         Grants before = earlier.policy.grantsOf(identities);
-        return Stream.concat(Stream.of(Path.ROOT), policy.rules().stream().map(Policy.Rule::prefix))
+        return Stream.concat(Stream.of(Path.ROOT), policy.prefixesOf(identities))
                 .anyMatch(path -> enforced().allows(Action.LIST, path) && !before.allows(Action.LIST, path));
     }
 }
