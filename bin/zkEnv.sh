@@ -459,7 +459,7 @@ run_tool() {
 }
 
 # find_class_archive NAME: sets class_archive, the file with the classes of these jars as this Java lays them out in memory:
-# a start that reads it takes half of the time. NAME is "classes" for the server and "shell" for the shell. Empty if it is
+# a start that reads it takes half of the time. NAME is "classes" for the server, "shell" or "tools". Empty if it is
 # not wanted, or if this Java has no archive of its own to build on. Sets archive_flags, empty until make_class_archive has
 # made the file.
 find_class_archive() {

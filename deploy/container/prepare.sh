@@ -3,7 +3,8 @@
 ZOOBINDIR=$(CDPATH= cd "$(dirname "${BASH_SOURCE[0]}")/../../bin" && pwd -P)
 . "$ZOOBINDIR/zkEnv.sh"
 
-for program in "classes io.paddock.server.runtime.rehearsal.Rehearsal" "shell io.paddock.client.cli.Rehearsal"; do
+for program in "classes io.paddock.server.runtime.rehearsal.Rehearsal" "shell io.paddock.client.cli.Rehearsal" \
+  "tools io.paddock.server.command.Rehearsal"; do
   find_class_archive "${program% *}"
   make_class_archive "${program#* }" 0 # The build waits for this, so it must not yield to other work.
   if [ ! -s "$class_archive" ]; then

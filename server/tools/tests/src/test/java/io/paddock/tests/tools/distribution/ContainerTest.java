@@ -145,7 +145,7 @@ class ContainerTest extends WithOneServer {
         List<String> archives = FileTree.names(paddock.home().resolve("lib")).stream()
                 .filter(name -> name.endsWith(".jsa"))
                 .toList();
-        assertThat(archives).hasSize(2);
+        assertThat(archives).hasSize(3);
 
         int port = FreePorts.one();
         environment.put("ZOO_SERVERS", "server.1=localhost:2888:3888;127.0.0.1:" + port);

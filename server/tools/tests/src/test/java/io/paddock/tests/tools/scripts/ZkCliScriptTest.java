@@ -162,6 +162,35 @@ class ZkCliScriptTest {
     }
 
     @Test
+    void theFirstPaddockCommandLeavesAnArchiveForTheNext() throws IOException {
+        paddock = Installed.copyBelow(folder, "copy");
+        paddock.ignoreNice();
+        Path script = paddock.script("paddock");
+        assertThat(paddock.run(Map.of("ZOO_CLASS_ARCHIVE", "on"), script, "--version")
+                        .exitCode())
+                .isZero();
+        Eventually.eventually(
+                Duration.ofSeconds(120),
+                () -> assertThat(FileTree.names(paddock.home().resolve("lib")))
+                        .filteredOn(name -> name.startsWith("tools_"))
+                        .singleElement()
+                        .asString()
+                        .endsWith(".jsa"));
+        Path report = folder.resolve("classes");
+        paddock.run(
+                Map.of("ZOO_CLASS_ARCHIVE", "on", "CLIENT_JVMFLAGS", "-Xlog:class+load:file=" + report),
+                script,
+                "status",
+                "--server",
+                server.connectString());
+        assertThat(Files.readAllLines(report))
+                .filteredOn(line -> line.contains(" io.paddock.server.remote.Probe "))
+                .singleElement()
+                .asString()
+                .endsWith("shared objects file (top)");
+    }
+
+    @Test
     void theFirstCallLeavesAnArchiveOfClassesForTheNext() throws IOException {
         paddock = Installed.copyBelow(folder, "copy");
         paddock.ignoreNice();
