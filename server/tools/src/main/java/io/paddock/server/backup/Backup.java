@@ -1,6 +1,7 @@
 package io.paddock.server.backup;
 
 import io.paddock.common.BusyFiles;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.log.LogCopy;
@@ -52,13 +53,13 @@ record Backup(Path folder, Manifest manifest) {
      * Throws unless every file in the manifest exists with the right checksum, and every unlisted log file starts after the backup's last
      * zxid.
      */
-    void check() throws BackupProblem, IOException {
+    void check(Disk disk) throws BackupProblem, IOException {
         for (Manifest.Entry file : manifest.files()) {
             Path path = folder.resolve(file.path());
             if (!Files.isRegularFile(path)) {
                 throw missing(file.path());
             }
-            if (!Sha256.of(path, CopyThrottle.NONE).equals(file.sha256())) {
+            if (!Sha256.of(disk, path, CopyThrottle.NONE).equals(file.sha256())) {
                 throw new BackupProblem("The backup " + folder + " is corrupt: " + file.path()
                         + " has the wrong checksum. Use another copy of it, or an earlier backup.");
             }
@@ -75,13 +76,13 @@ record Backup(Path folder, Manifest manifest) {
      * Returns true if the server's log has a different transaction at this backup's last zxid, which means that the backup belongs to
      * another database. Returns false if the comparison is impossible because the server has purged or lost that part of its log.
      */
-    boolean contradicts(Path logs) throws IOException {
+    boolean contradicts(Disk disk, Path logs) throws IOException {
         boolean contradiction = false;
         if (manifest.lastChecksum() == 0 || !Files.isDirectory(logs)) {
             return false;
         }
         long end = manifest.last().zxid();
-        try (TxnLogReader reader = TxnLogReader.following(new FileDisk(), logs, end - 1)) {
+        try (TxnLogReader reader = TxnLogReader.following(disk, logs, end - 1)) {
             while (reader.next() && reader.zxid() == end) {
                 if (LogCopy.checksum(reader.payload()) == manifest.lastChecksum()) {
                     return false;

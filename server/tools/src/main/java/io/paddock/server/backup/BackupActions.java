@@ -1,8 +1,10 @@
 package io.paddock.server.backup;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.BackupStatus;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.files.ChangeFailure;
 import io.paddock.server.storage.files.DataReplacement;
@@ -11,6 +13,7 @@ import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.HistoryReplacement;
 import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.toolkit.MeteredDisk;
 import io.paddock.server.tree.Tree;
 import java.io.Closeable;
 import java.io.IOException;
@@ -37,12 +40,18 @@ public final class BackupActions {
     private final PrintStream err;
     private final BackupFolder.Locking locking;
     private final FileTimes fileTimes;
+    private final Progress progress;
+    private final Disk metered;
 
-    public BackupActions(PrintStream out, PrintStream err) {
-        this(out, err, file -> file.tryLock() != null, FileTimes::ofFileSystem);
+    /** The two streams must erase the progress line before they print. */
+    public BackupActions(PrintStream out, PrintStream err, Progress progress) {
+        this(out, err, progress, file -> file.tryLock() != null, FileTimes::ofFileSystem);
     }
 
-    BackupActions(PrintStream out, PrintStream err, BackupFolder.Locking locking, FileTimes fileTimes) {
+    BackupActions(
+            PrintStream out, PrintStream err, Progress progress, BackupFolder.Locking locking, FileTimes fileTimes) {
+        this.progress = progress;
+        this.metered = new MeteredDisk(new FileDisk(), progress);
         this.fileTimes = fileTimes;
         this.locking = locking;
         this.out = out;
@@ -99,8 +108,9 @@ public final class BackupActions {
             assert lock != null;
             long startMs = System.currentTimeMillis();
             CopyThrottle throttle = new CopyThrottle((long) call.megabytesPerSecond << 20);
-            BackupWriter.BackupResult taken =
-                    new BackupWriter(folder, directories, end.zxid(), end.atMs(), throttle, fileTimes).run(call.whole);
+            BackupWriter.BackupResult taken = new BackupWriter(
+                            folder, directories, end.zxid(), end.atMs(), throttle, fileTimes, progress)
+                    .run(call.whole);
             if (!call.json) {
                 out.println(BackupWriter.summary(taken));
             }
@@ -158,7 +168,7 @@ public final class BackupActions {
             throw new BackupProblem(call.folder + " holds no backup.");
         }
         for (Backup backup : backups) {
-            backup.check();
+            backup.check(metered);
             RebuiltTree rebuilt = rebuild(backup, Moment.LATEST);
             if (call.json) {
                 out.print(BackupJson.verified(backup, rebuilt));
@@ -170,7 +180,7 @@ public final class BackupActions {
     }
 
     private RebuiltTree rebuild(Backup backup, Moment moment) throws BackupProblem, IOException {
-        RebuiltTree rebuilt = RebuiltTree.of(backup, moment);
+        RebuiltTree rebuilt = RebuiltTree.of(metered, backup, moment);
         if (Boolean.FALSE.equals(rebuilt.digestMatches())) {
             err.println(backup.folder()
                     + ": digest mismatch: the restored tree differs from the digest that the server logged."
@@ -183,8 +193,8 @@ public final class BackupActions {
         DataReplacement.check(target);
         Moment moment = call.moment();
         Backup backup = new BackupFolder(call.folder).holding(moment);
-        backup.check();
-        if (!call.foreign && backup.contradicts(target.logs())) {
+        backup.check(metered);
+        if (!call.foreign && backup.contradicts(metered, target.logs())) {
             throw new BackupProblem("The backup " + backup.folder() + " belongs to another database: the log in "
                     + target.logs() + " has a different transaction "
                     + Zxid.toHex(backup.manifest().last().zxid())
@@ -207,13 +217,13 @@ public final class BackupActions {
         long epoch;
         try (DirectoryLock lock = DirectoryLock.acquire(target)) {
             assert lock != null;
-            HistoryReplacement replacement = new HistoryReplacement(new FileDisk(), target);
+            HistoryReplacement replacement = new HistoryReplacement(metered, target);
             epoch = chooseEpoch(
                     call,
                     replacement.epochsFor(rebuilt.tree(), new BackupFolder(call.folder).newestEpoch(), knownUntilMs));
             replacedFolders = DataReplacement.run(target, epoch, disk -> {
-                List<Path> folders =
-                        new HistoryReplacement(disk, target).replaceBy(rebuilt.tree(), epoch, knownUntilMs);
+                List<Path> folders = new HistoryReplacement(new MeteredDisk(disk, progress), target)
+                        .replaceBy(rebuilt.tree(), epoch, knownUntilMs);
                 giveToDirectoryOwner(
                         SnapshotFile.list(disk, target.snapshots()).get(0).path());
                 return folders;
@@ -271,7 +281,7 @@ public final class BackupActions {
         ExportDestination destination = ExportDestination.of(call.file, out);
         Moment moment = call.moment();
         Backup backup = new BackupFolder(call.folder).holding(moment);
-        backup.check();
+        backup.check(metered);
         RebuiltTree rebuilt = rebuild(backup, moment);
         Path file = call.file;
         io.paddock.common.Path root = io.paddock.common.Path.of(call.path);

@@ -1,6 +1,7 @@
 package io.paddock.server.backup;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.storage.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public record BackupFiles(Path directory, long snapshotZxid, long lastZxid) {
         }
         boolean comparable = older.manifest().lastChecksum() != 0
                 && last.zxid() <= newer.manifest().last().zxid();
-        return !comparable || older.contradicts(newer.files());
+        return !comparable || older.contradicts(new FileDisk(), newer.files());
     }
 
     /** Returns the backup that contains this transaction, after verifying its checksums. Returns null if the folder has no backups. */
@@ -72,7 +73,7 @@ public record BackupFiles(Path directory, long snapshotZxid, long lastZxid) {
         }
         try {
             Backup backup = BackupSelection.select(holding, new Moment(zxid, Long.MAX_VALUE));
-            backup.check();
+            backup.check(new FileDisk());
             return of(backup);
         } catch (BackupProblem e) {
             throw new IOException(e.getMessage(), e);

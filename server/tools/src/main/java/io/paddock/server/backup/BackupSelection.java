@@ -1,6 +1,7 @@
 package io.paddock.server.backup;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.StorageProblem;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -68,7 +69,8 @@ final class BackupSelection {
         List<Long> digests = new ArrayList<>();
         for (Backup backup : candidates) {
             try {
-                digests.add(RebuiltTree.of(backup, moment).tree().digest());
+                digests.add(
+                        RebuiltTree.of(new FileDisk(), backup, moment).tree().digest());
                 usable.add(backup);
             } catch (BackupProblem | IOException | StorageProblem unusable) {
                 // Another backup may have this state. If all are unusable, the caller gets the newest backup's error.

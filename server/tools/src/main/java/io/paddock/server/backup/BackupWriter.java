@@ -1,17 +1,20 @@
 package io.paddock.server.backup;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.common.BusyFiles;
 import io.paddock.common.Zxid;
 import io.paddock.server.backup.Manifest.Point;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.io.DiskInputStream;
 import io.paddock.server.storage.io.DiskOutputStream;
 import io.paddock.server.storage.log.LogCopy;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotReader;
+import io.paddock.server.toolkit.MeteredDisk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -49,6 +52,10 @@ final class BackupWriter {
     record BackupResult(Backup backup, boolean isNew, long transactions) {}
 
     private final Disk disk = FileDisk.ownerOnly();
+
+    /** Shows the progress of long reads. Writes bypass it, because a wrapper offers no direct I/O. */
+    private final Disk metered;
+
     private final BackupFolder folder;
     private final DataDirs source;
     private final long committedZxid;
@@ -69,7 +76,9 @@ final class BackupWriter {
             long committedZxid,
             long committedAtMs,
             CopyThrottle throttle,
-            FileTimes fileTimes) {
+            FileTimes fileTimes,
+            Progress progress) {
+        this.metered = new MeteredDisk(disk, progress);
         this.folder = folder;
         this.source = source;
         this.committedZxid = committedZxid;
@@ -131,7 +140,7 @@ final class BackupWriter {
                 return null;
             }
             try (OpenLogs logs =
-                    new OpenLogs(disk, source.logs(), manifest.last().zxid())) {
+                    new OpenLogs(metered, source.logs(), manifest.last().zxid())) {
                 copied = addLog(logs, backup.files(), manifest.last(), manifest.lastChecksum());
             }
         } catch (DamagedData | NoSuchFileException purged) {
@@ -201,7 +210,7 @@ final class BackupWriter {
      */
     private boolean serverStillHas(Backup backup) throws BackupProblem, IOException {
         Path original = source.snapshots().resolve(backup.snapshot().name());
-        return Sha256.of(original, throttle)
+        return Sha256.of(metered, original, throttle)
                 .equals(backup.manifest().files().get(0).sha256());
     }
 
@@ -228,7 +237,7 @@ final class BackupWriter {
             } else if (!snapshot.looksComplete(disk)) {
                 problems.add("  " + snapshot.name() + " is incomplete");
             } else {
-                try (OpenLogs logs = new OpenLogs(disk, source.logs(), snapshot.zxid() + 1)) {
+                try (OpenLogs logs = new OpenLogs(metered, source.logs(), snapshot.zxid() + 1)) {
                     long inPlaceMs = fileTimes.inPlaceSinceMs(snapshot.path());
                     SnapshotFile copy = copy(snapshot, files);
                     SnapshotReader.Facts facts = readFactsIfUsable(copy, problems);
@@ -257,7 +266,7 @@ final class BackupWriter {
      */
     private SnapshotReader.Facts readFactsIfUsable(SnapshotFile copy, List<String> problems) {
         try {
-            SnapshotReader.Facts facts = SnapshotReader.facts(disk, copy);
+            SnapshotReader.Facts facts = SnapshotReader.facts(metered, copy);
             if (facts.newestZxid() <= committedZxid) {
                 return facts;
             }
@@ -293,7 +302,7 @@ final class BackupWriter {
     private SnapshotFile copy(SnapshotFile snapshot, Path files) throws IOException {
         Path target = files.resolve(snapshot.name());
         byte[] buffer = new byte[COPY_BYTES];
-        try (InputStream in = Files.newInputStream(snapshot.path());
+        try (InputStream in = new DiskInputStream(metered.read(snapshot.path()));
                 OutputStream out = new DiskOutputStream(disk.create(target), () -> {})) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 out.write(buffer, 0, count);
@@ -395,7 +404,7 @@ final class BackupWriter {
     }
 
     private Manifest.Entry entry(Path file) throws IOException {
-        return new Manifest.Entry(Sha256.of(file, throttle), Backup.FILES + "/" + file.getFileName());
+        return new Manifest.Entry(Sha256.of(metered, file, throttle), Backup.FILES + "/" + file.getFileName());
     }
 
     /** Returns the line that the command prints for a result. */

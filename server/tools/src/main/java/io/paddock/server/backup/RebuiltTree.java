@@ -4,7 +4,6 @@ import io.paddock.common.Path;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.storage.Disk;
-import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.tree.Tree;
@@ -27,8 +26,7 @@ record RebuiltTree(Tree tree, long timeMs, Boolean digestMatches) {
     private static final long CLOCK_SKEW_MS_MAX = 10_000;
 
     /** Rebuilds the tree. The caller should have {@linkplain Backup#check verified the checksums}. */
-    static RebuiltTree of(Backup backup, Moment moment) throws BackupProblem, IOException {
-        Disk disk = new FileDisk();
+    static RebuiltTree of(Disk disk, Backup backup, Moment moment) throws BackupProblem, IOException {
         Manifest manifest = backup.manifest();
         SnapshotReader.Facts facts = SnapshotReader.facts(disk, backup.snapshot());
         Tree tree = SnapshotReader.read(disk, backup.snapshot()).tree();

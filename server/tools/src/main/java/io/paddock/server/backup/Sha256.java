@@ -1,8 +1,9 @@
 package io.paddock.server.backup;
 
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.DiskInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -20,10 +21,10 @@ final class Sha256 {
     }
 
     /** @param throttle limits the read rate */
-    static String of(Path file, CopyThrottle throttle) throws IOException {
+    static String of(Disk disk, Path file, CopyThrottle throttle) throws IOException {
         MessageDigest digest = digest();
         byte[] buffer = new byte[BUFFER_BYTES];
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = new DiskInputStream(disk.read(file))) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 digest.update(buffer, 0, count);
                 throttle.moved(count);

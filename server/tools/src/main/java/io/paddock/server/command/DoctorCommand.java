@@ -89,11 +89,11 @@ final class DoctorCommand implements Subcommand {
             Path path = target.toPath().toAbsolutePath();
             Path file = Files.isDirectory(path) ? path.resolve("zoo.cfg") : path;
             Path envDirectory = config == null ? file.getParent() : config.toAbsolutePath();
-            return InstallationDoctor.check(file, envDirectory, sourceEnv, terminal.environment());
+            return InstallationDoctor.check(file, envDirectory, sourceEnv, terminal.environment(), terminal.progress());
         }
         String addresses = servers.isNamed()
                 ? server.getValue()
                 : LocalConfig.read(terminal.environment()).clientAddress().toString();
-        return EnsembleDoctor.check(addresses, servers.settings(terminal), !skipZnodes);
+        return EnsembleDoctor.check(addresses, servers.settings(terminal), !skipZnodes, terminal.progress());
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.toolkit;
 
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.DiskInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,9 +22,8 @@ final class SnapshotSource {
         if (!Files.isRegularFile(file)) {
             throw new Failure(Failure.FAILED, "There is no file " + file);
         }
-        console.progress().begin("Reading " + file.getFileName(), Files.size(file));
         String name = file.getFileName().toString();
-        try (InputStream in = new DiskInputStream(new ProgressReportingFile(file, console.progress()))) {
+        try (InputStream in = new DiskInputStream(new MeteredDisk(new FileDisk(), console.progress()).read(file))) {
             return reader.read(in, name);
         } catch (IOException e) {
             throw new Failure(

@@ -66,10 +66,9 @@ public final class TxnLogToolkit {
             throw new Failure(Failure.FAILED, "Expected a transaction log file, but this is a directory: " + file);
         }
         long zxid = call.hasOption('c') && call.hasOption('z') ? zxid(call.getOptionValue('z')) : -1;
-        console.progress().begin("Reading " + file.getFileName(), Files.size(file));
         TailCheck tailCheck = TailCheck.of(new FileDisk(), file);
         try (InspectedLog log =
-                new InspectedLog(file, new ProgressReportingFile(file, console.progress()), tailCheck)) {
+                new InspectedLog(file, new MeteredDisk(new FileDisk(), console.progress()).read(file), tailCheck)) {
             if (zxid >= 0) {
                 return new LogChop(console, file, log).run(zxid);
             }

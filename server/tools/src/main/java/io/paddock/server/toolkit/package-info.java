@@ -12,7 +12,7 @@
  * explanations and reports of faults in a file go to standard error.
  *
  * <p><b>Owner:</b> the main thread of each tool. <b>Uses:</b> {@code storage}, {@code tree}, {@code txn},
- * {@code common}. <b>Invariants:</b> the tools log nothing, so logging need not start. Memory holds at most one tree,
+ * {@code common}, the shell's {@code output}. <b>Invariants:</b> the tools log nothing, so logging need not start. Memory holds at most one tree,
  * or an {@link Outline} of each snapshot, and one record of a transaction log.
  */
 package io.paddock.server.toolkit;

@@ -2,6 +2,7 @@ package io.paddock.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
@@ -383,6 +384,7 @@ class BackupModelTest {
             BackupActions actions = new BackupActions(
                     new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
                     new PrintStream(err, true, StandardCharsets.UTF_8),
+                    new Progress(null),
                     file -> true,
                     changeTimes::get);
             boolean succeeded = Calls.run(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
@@ -656,6 +657,7 @@ class BackupTest {
         BackupActions actions = new BackupActions(
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, false, StandardCharsets.UTF_8),
+                new Progress(null),
                 locking,
                 file -> snapshotsInPlaceMs);
         int code = Calls.run(actions, server, zxid, words) ? 0 : 1;

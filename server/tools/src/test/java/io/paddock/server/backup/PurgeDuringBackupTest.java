@@ -2,6 +2,7 @@ package io.paddock.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.LogFile;
 import java.io.IOException;
@@ -25,8 +26,9 @@ class PurgeDuringBackupTest {
         };
 
         BackupFolder backups = new BackupFolder(Files.createDirectory(folder.resolve("backups")));
-        BackupWriter.BackupResult taken =
-                new BackupWriter(backups, server.directories, server.zxid(), 0, CopyThrottle.NONE, purging).run(false);
+        BackupWriter.BackupResult taken = new BackupWriter(
+                        backups, server.directories, server.zxid(), 0, CopyThrottle.NONE, purging, new Progress(null))
+                .run(false);
 
         assertThat(taken.transactions()).isEqualTo(20);
         assertThat(taken.backup().manifest().last().zxid()).isEqualTo(server.zxid());

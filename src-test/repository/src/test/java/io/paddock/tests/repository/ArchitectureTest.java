@@ -83,7 +83,7 @@ class ArchitectureTest {
 
     private static final String TOOLS = """
             toolkit -> storage tree txn
-            backup  -> storage tree txn export
+            backup  -> storage tree txn export toolkit
             remote  -> admin config ensemble json runtime zab
             """;
 

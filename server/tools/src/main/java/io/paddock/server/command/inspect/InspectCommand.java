@@ -4,8 +4,10 @@ import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
+import io.paddock.server.doctor.installation.ReadOnlyDisk;
 import io.paddock.server.remote.LocalConfig;
 import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.toolkit.MeteredDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -76,7 +78,10 @@ public final class InspectCommand implements Subcommand {
             inspections.add(
                     target.absent != null
                             ? Inspection.missing(target.name, target.absent)
-                            : new Inspector(new MeteredDisk(terminal.progress()), target.directories, quick)
+                            : new Inspector(
+                                            new MeteredDisk(new ReadOnlyDisk(), terminal.progress()),
+                                            target.directories,
+                                            quick)
                                     .inspect(target.name));
         }
         terminal.progress().end();

@@ -79,7 +79,7 @@ public final class BackupCommand implements Subcommand {
             restore.setMember(server.config().values().isMember());
             ServingPeers.requireNone(server.config());
         }
-        BackupActions actions = new BackupActions(terminal.rawOut(), terminal.rawErr());
+        BackupActions actions = new BackupActions(terminal.rawOut(), terminal.rawErr(), terminal.progress());
         boolean isNewStandalone = call instanceof Restore
                 && !server.config().values().isMember()
                 && !Files.exists(GeneratedSecret.file(server.dataDir()))

@@ -26,6 +26,7 @@ import io.paddock.server.storage.recovery.QuorumRecovery;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryEnd;
 import io.paddock.server.storage.recovery.RecoveryJoin;
+import io.paddock.server.toolkit.MeteredDisk;
 import io.paddock.server.zab.history.RecoveryId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -132,7 +133,7 @@ public final class RecoverCommand implements Subcommand {
         local.members().peers().forEach(peer -> peers.put(peer.sid(), peer));
         List<Long> voterIds = applyOptions(peers, local.id());
         QuorumRecovery recovery = new QuorumRecovery(
-                new ReadOnlyDisk(),
+                new MeteredDisk(new ReadOnlyDisk(), terminal.progress()),
                 local.directories(),
                 StorageSettings.recovery(local.config(), new Random().nextLong()));
         List<Long> lost = compareWithOthers(recovery, local, terminal);
@@ -182,7 +183,7 @@ public final class RecoverCommand implements Subcommand {
 
     private void end(StoppedMember local, Terminal terminal) throws IOException {
         RecoveryEnd recovery = new RecoveryEnd(
-                new ReadOnlyDisk(),
+                new MeteredDisk(new ReadOnlyDisk(), terminal.progress()),
                 local.directories(),
                 StorageSettings.recovery(local.config(), new Random().nextLong()));
         if (recovery.hasEnded()) {
@@ -316,7 +317,7 @@ public final class RecoverCommand implements Subcommand {
 
     private void join(StoppedMember local, Terminal terminal) throws IOException, InterruptedException {
         RecoveryJoin data = new RecoveryJoin(
-                new ReadOnlyDisk(),
+                new MeteredDisk(new ReadOnlyDisk(), terminal.progress()),
                 local.directories(),
                 StorageSettings.recovery(local.config(), new Random().nextLong()));
         Member serverToJoin = chooseServerToJoin(data, terminal);

@@ -6,6 +6,7 @@ import io.paddock.client.cli.output.Progress;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -50,14 +51,31 @@ public final class Terminal {
     /** @param terminals the file descriptor numbers of the streams that are terminals */
     private Terminal(
             OutputStream out, OutputStream err, Map<String, String> environment, Charset charset, String terminals) {
-        this.out = new BufferedOutputStream(out, 1 << 16);
-        this.rawOut = new PrintStream(out, true, charset);
-        this.err = new PrintStream(err, true, charset);
+        this.interactive = terminals.contains("1");
+        this.progress = new Progress(terminals.contains("2") ? new PrintStream(err, true, charset)::print : null);
+        OutputStream results = interactive ? hidingProgress(out) : out;
+        this.out = new BufferedOutputStream(results, 1 << 16);
+        this.rawOut = new PrintStream(results, true, charset);
+        this.err = new PrintStream(hidingProgress(err), true, charset);
         this.environment = environment;
         this.charset = charset;
         this.encoder = charset.newEncoder();
-        this.interactive = terminals.contains("1");
-        this.progress = new Progress(terminals.contains("2") ? this.err::print : null);
+    }
+
+    /** Returns a stream that erases the progress line before it writes. */
+    private OutputStream hidingProgress(OutputStream stream) {
+        return new FilterOutputStream(stream) {
+            @Override
+            public void write(int oneByte) throws IOException {
+                write(new byte[] {(byte) oneByte}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int from, int length) throws IOException {
+                progress.hide();
+                stream.write(bytes, from, length);
+            }
+        };
     }
 
     public static Terminal ofProcess() {
@@ -174,11 +192,11 @@ public final class Terminal {
     private void write(byte[] bytes) {
         try {
             out.write(bytes);
+            if (interactive) {
+                out.flush();
+            }
         } catch (IOException e) {
             throw failure(e);
-        }
-        if (interactive) {
-            flush();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.server.doctor.installation;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.common.Zxid;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.doctor.checks.HeapNeed;
@@ -25,6 +26,7 @@ import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotFootprint;
 import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.storage.space.TreeSize;
+import io.paddock.server.toolkit.MeteredDisk;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.history.RecoveryId;
 import java.io.IOException;
@@ -47,7 +49,7 @@ final class DataCheck {
     private static final int ATTEMPTS = 4;
     private static final String RUNBOOK = "See docs/runbooks/corrupt-data.md.";
 
-    private final Disk disk = new ReadOnlyDisk();
+    private final Disk disk;
     private final ServerConfig config;
     private final DataDirs directories;
     private final boolean isRunning;
@@ -60,7 +62,8 @@ final class DataCheck {
     private boolean isEmptyVoter;
 
     /** @param isRunning true to skip the lock check, because a running server holds the lock on its directories */
-    DataCheck(ServerConfig config, boolean isRunning, Report report) {
+    DataCheck(ServerConfig config, boolean isRunning, Report report, Progress progress) {
+        this.disk = new MeteredDisk(new ReadOnlyDisk(), progress);
         this.isRunning = isRunning;
         this.config = config;
         this.directories =

@@ -1,5 +1,6 @@
 package io.paddock.server.doctor.installation;
 
+import io.paddock.client.cli.output.Progress;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
@@ -25,7 +26,8 @@ public final class InstallationDoctor {
      * @param directory holds {@code java.env}, {@code zookeeper-env.sh} and {@code logback.xml}
      * @param sourced true if the script has already sourced the two environment files, so that the environment contains their variables
      */
-    public static Report check(Path file, Path directory, boolean sourced, Map<String, String> environment)
+    public static Report check(
+            Path file, Path directory, boolean sourced, Map<String, String> environment, Progress progress)
             throws IOException, InterruptedException {
         Report report = new Report(file.toString());
         ServerJvm jvm = ServerJvm.read(directory, sourced, environment, report);
@@ -66,7 +68,7 @@ public final class InstallationDoctor {
         if (own != OwnServer.PADDOCK) { // A running server may use start-foreground, which needs neither file.
             ScriptFileCheck.run(jvm, config, report);
         }
-        DataSize size = new DataCheck(config, own != OwnServer.STOPPED, report).run();
+        DataSize size = new DataCheck(config, own != OwnServer.STOPPED, report, progress).run();
         PurgeScriptCheck.run(config, size, report);
         SpaceCheck.run(config, size, jvm.heapBytes(), report);
         ChangedDefaults.report(config, properties, report);

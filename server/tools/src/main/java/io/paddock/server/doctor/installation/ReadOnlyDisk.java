@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Reads the real file system and discards every change, so that the server's recovery can run as a dry run. Files are opened only for reading. */
-public class ReadOnlyDisk implements Disk {
+public final class ReadOnlyDisk implements Disk {
 
     private final Disk real = new FileDisk();
 

@@ -3,6 +3,7 @@ package io.paddock.server.doctor.running;
 import io.paddock.client.Client;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.server.admin.verdict.MemberComparison;
 import io.paddock.server.admin.verdict.Outcome;
 import io.paddock.server.admin.verdict.PolicyComparison;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Finds the servers of a running ensemble, and runs all checks on them. Used once, by one thread. */
@@ -47,14 +49,14 @@ public final class EnsembleDoctor {
     }
 
     /** Throws {@link IOException} if the client settings are unusable. */
-    public static Report check(String connectString, ClientSettings settings, boolean scanZnodes)
+    public static Report check(String connectString, ClientSettings settings, boolean scanZnodes, Progress progress)
             throws IOException, InterruptedException {
         EnsembleDoctor doctor = new EnsembleDoctor(connectString, settings);
-        doctor.run(scanZnodes);
+        doctor.run(scanZnodes, progress);
         return doctor.report;
     }
 
-    private void run(boolean scanZnodes) throws IOException, InterruptedException {
+    private void run(boolean scanZnodes, Progress progress) throws IOException, InterruptedException {
         Members found = new MemberSearch(target.servers(), List.of(), null, settings).findAll();
         Ensemble members = found.ensemble();
         found.list().stream()
@@ -90,7 +92,7 @@ public final class EnsembleDoctor {
                     "Every serving server is drained, and refuses sessions.",
                     "Run paddock undrain --server " + scanned.address() + ".");
         } else if (scanZnodes) {
-            treeBytes = scan(scanned);
+            treeBytes = scan(scanned, progress);
         } else {
             report.skip(Check.ZNODES, "all znodes", "--skip-znodes is set.", "Omit --skip-znodes.");
         }
@@ -168,7 +170,7 @@ public final class EnsembleDoctor {
     }
 
     /** Scans the znodes, and returns the heap in bytes that they need in Paddock. */
-    private long scan(RunningServer server) throws IOException, InterruptedException {
+    private long scan(RunningServer server, Progress progress) throws IOException, InterruptedException {
         ZnodeChecks checks = new ZnodeChecks(settings.maxBufferBytes());
         try (Client client = settings.builder(
                         server.address().toString(),
@@ -176,7 +178,11 @@ public final class EnsembleDoctor {
                 .replyBytesMax(TreeScan.responseBytesMax())
                 .callbackExecutor(Runnable::run)
                 .open()) {
-            new TreeScan(client, server.reportsSpace(), settings.maxBufferBytes(), checks)
+            long total = target.chroot().isEmpty()
+                    ? server.member().status().report().nodeCount()
+                    : 0;
+            progress.beginZnodes("Scanning", () -> CompletableFuture.completedFuture(total));
+            new TreeScan(client, server.reportsSpace(), settings.maxBufferBytes(), checks, progress)
                     .run(target.chroot().isEmpty() ? "/" : target.chroot(), settings, report);
         }
         boolean hasPolicy = serving.stream()

@@ -3,6 +3,7 @@ package io.paddock.server.doctor.running;
 import io.paddock.client.ChildPage;
 import io.paddock.client.Client;
 import io.paddock.client.ClientException;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Stat;
 import io.paddock.server.doctor.report.Check;
@@ -66,6 +67,7 @@ final class TreeScan {
     private final boolean hasPages;
     private final int maxBufferBytes;
     private final ZnodeChecks checks;
+    private final Progress progress;
     private final Deque<Work> stack = new ArrayDeque<>();
     private final Deque<Request> inFlight = new ArrayDeque<>();
     private final Sample denied = new Sample();
@@ -77,7 +79,8 @@ final class TreeScan {
     private long bufferedNames;
     private long topLevelZnodes;
 
-    TreeScan(Client client, boolean hasPages, int maxBufferBytes, ZnodeChecks checks) {
+    TreeScan(Client client, boolean hasPages, int maxBufferBytes, ZnodeChecks checks, Progress progress) {
+        this.progress = progress;
         this.client = client;
         this.hasPages = hasPages;
         this.maxBufferBytes = maxBufferBytes;
@@ -283,6 +286,7 @@ final class TreeScan {
 
     private void onStat(String path, Stat stat) {
         checks.onZnode(path, stat);
+        progress.advance(1);
         if (stat.numChildren() > 0) {
             stack.push(new Listing(path, stat.numChildren(), null, 0));
         }

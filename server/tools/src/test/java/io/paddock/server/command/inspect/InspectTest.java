@@ -3,6 +3,7 @@ package io.paddock.server.command.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.common.Zxid;
 import io.paddock.server.backup.History;
 import io.paddock.server.command.Run;
@@ -119,7 +120,7 @@ class InspectTest {
         assertThat(inspect(history).out())
                 .containsPattern("usable +2 +0x200000003 ")
                 .contains("snapshot.trust.empty=true");
-        assertThat(ReportJson.of(InstallationDoctor.check(config, folder, false, Map.of())))
+        assertThat(ReportJson.of(InstallationDoctor.check(config, folder, false, Map.of(), new Progress(null))))
                 .contains("snapshot.trust.empty=true")
                 .doesNotContain("corrupt", "broken");
 
