@@ -7,6 +7,8 @@
  *
  * As in zab.pml, packets have no queues. A lost packet is a connection that has closed before it.
  * A late packet is one that arrives at once at a voter that then pauses. A replaced leader keeps running.
+ *
+ * The second part of this file models the grace period, and relies on that property. A search runs one of the two parts.
  */
 
 /* The rules. A run can remove one. */
@@ -20,11 +22,28 @@
 #define UNKNOWN_IS_ZERO       8
 #define REPORTS_BEFORE_AGES   9
 #define SAME_MEMBERS         10
+#define GRACE_LEADER_WAITS      11
+#define GRACE_SUCCESSOR_WAITS   12
+#define GRACE_LATE_REPORT       13
+#define GRACE_OTHER_REPORTER    14
+#define GRACE_NOT_BEHIND_MASTER 15
+#define GRACE_NOT_IF_LONGER     16
+#define GRACE_ALL_BOUND         17
+#define GRACE_VOTER_WAITS       18
+#define GRACE_BOUND_AT_START    19
+#define GRACE_LATE_RELEASE      20
+#define GRACE_RELEASE_FORGETS   21
+#define GRACE_LATE_ADMISSION    22
+#define GRACE_LATE_RECONFIG     23
+#define GRACE_NO_AGES_TO_OLDER  24
+#define GRACE_WAIT_LAPSES       25
+#define GRACE_ROLLING_ROLLBACK  26
 #define rule(r) (without != r)
 
 hidden byte epochs;    /* the number of leaders */
 hidden byte ageMax;    /* times stop here */
 hidden byte reconfig;  /* 1: a leader may commit a reconfiguration */
+hidden byte grace;     /* 1: the search runs the second part */
 hidden byte without;   /* the removed rule, or 0 */
 hidden byte witness;   /* 1: fail when a leader continues the count of a confirmed activity */
 
@@ -195,17 +214,217 @@ inline check() {
   silence = (activeIn -> older(silence, 1) : 0); \
   for (i : 0 .. 2) { if :: has(set, i) -> runClock(i) :: else fi }; skip)
 
+/*
+ * The grace period (decision 0051).
+ *
+ * A leader confirms one activity of a client whose server is then cut off. That server can be any voter or observer, so it has no state here
+ * except its lease. If the leader has granted the grace period, the server responds for longer, and the client trusts its session for one more unit.
+ * The property: no leader may expire the session while the client trusts it.
+ *
+ * An older server is ZooKeeper or 1.3.0. As a leader it expires the session after the logged timeout, and as a voter it follows at once.
+ * A search with reconfigurations has older servers. A search without them has changed timeouts, an observer master and late reports instead.
+ */
+#define TIMEOUT 2          /* of the connection. The server mutes it at the same age. */
+#define EXTRA   1          /* the longest time by which the grace period delays an expiry */
+#define END     (TIMEOUT + EXTRA)
+#define JOINER  3          /* an older server that waits for a reconfiguration */
+
+/* The states of a timer of the length EXTRA. */
+#define STOPPED 0
+#define RUNNING 1
+#define OVER    2
+#define advance(timer) timer = (timer == STOPPED -> STOPPED : OVER)
+
+typedef Voter {
+  unsigned promised : 3;
+  bit isOlder;
+  bit isAway;              /* it was rolled back, and has not served since */
+  bit isBound;             /* it waits before it follows an older leader */
+  unsigned wait : 2;
+  /* The remaining fields are 0 unless it leads. */
+  bit leads;
+  bit hasGranted;
+  unsigned followers : 3;
+  unsigned bound : 3;      /* the voters that it knows to be bound */
+  unsigned others : 4;     /* the older servers that it has met */
+  unsigned runOut : 2;
+  unsigned count : 2       /* only for an older leader */
+};
+Voter g[3];
+
+bit justElected;
+bit justUpgraded;
+byte loggedTimeout;        /* a reconnect has changed the timeout if this is not TIMEOUT */
+bit behindMaster;
+bit granted;
+bit usedGrace;             /* the client has had a response that only the grace period allowed */
+
+/* What the newest leader knows of the session. The worst case for a successor is an age as high as the real silence. */
+bit isSuccessor;
+bit hasReporter;
+bit reporterIsStale;       /* the last activity came from an older connection, on another server */
+bit reportedLate;
+byte sinceReported;
+
+inline gLeave(v) {
+  for (j : 0 .. 2) { g[j].followers = g[j].followers & ~only(v) }
+  g[v].leads = 0; g[v].hasGranted = 0; g[v].followers = 0; g[v].bound = 0; g[v].others = 0; g[v].runOut = STOPPED; g[v].count = 0
+}
+
+inline bind(v, value) {
+  g[v].isBound = (value) && !g[v].isOlder;
+  g[v].wait = STOPPED
+}
+
+inline gRestart(v, old) {
+  gLeave(v);
+  justUpgraded = justUpgraded || (g[v].isOlder && !old);
+  g[v].isAway = old && (g[v].isAway || !g[v].isOlder);
+  g[v].isOlder = old;
+  bind(v, rule(GRACE_BOUND_AT_START))
+}
+
+inline meet(l, v, old) {
+  if
+  :: g[l].isOlder
+  :: !g[l].isOlder && old -> g[l].others = g[l].others | only(v); g[l].runOut = (g[l].runOut == STOPPED -> RUNNING : g[l].runOut)
+  :: else -> g[l].others = g[l].others & ~only(v); g[l].runOut = (g[l].others -> g[l].runOut : STOPPED)
+  fi
+}
+
+#define mayFollow(v, l) (!g[l].isOlder || !g[v].isBound || g[v].wait == OVER || !rule(GRACE_VOTER_WAITS))
+
+inline gFollow(v, l) {
+  gLeave(v);
+  g[v].promised = g[l].promised;
+  g[l].followers = g[l].followers | only(v);
+  bind(v, !g[l].isOlder);
+  meet(l, v, g[v].isOlder)
+}
+
+inline gLead(l) {
+  gLeave(l);
+  epoch++;
+  justElected = 1;
+  g[l].promised = epoch; g[l].leads = 1; g[l].isAway = 0; g[l].wait = STOPPED;
+  g[l].count = (g[l].isOlder && !rule(GRACE_NO_AGES_TO_OLDER) -> silence : 0);
+  isSuccessor = (activeIn > 0); hasReporter = 0; reporterIsStale = 0; reportedLate = 0; sinceReported = 0
+}
+
+inline gHeartbeat(l) {
+  if
+  :: !g[l].others ->
+    for (i : 0 .. 2) { if :: has(g[l].followers | only(l), i) -> bind(i, 1) :: else fi }
+    g[l].bound = g[l].bound | g[l].followers | only(l)
+  :: g[l].others && (!g[l].isBound || g[l].runOut == OVER || !rule(GRACE_LATE_RELEASE)) ->
+    for (i : 0 .. 2) { if :: has(g[l].followers | only(l), i) -> bind(i, 0) :: else fi }
+    g[l].hasGranted = 0;
+    g[l].bound = (rule(GRACE_RELEASE_FORGETS) -> 0 : g[l].bound)
+  :: else
+  fi
+}
+
+inline confirm(l, inLog, behind) {
+  activeIn = g[l].promised; loggedTimeout = inLog; behindMaster = behind;
+  isSuccessor = (activeIn < epoch); hasReporter = !isSuccessor;
+  granted = !g[l].others && g[l].isBound && (g[l].bound == 7 || !rule(GRACE_ALL_BOUND));
+  g[l].hasGranted = g[l].hasGranted | granted;
+  granted = granted && (!behind || !rule(GRACE_NOT_BEHIND_MASTER)) && (inLog >= TIMEOUT || !rule(GRACE_NOT_IF_LONGER));
+  if :: reconfig -> usedGrace = granted; isSuccessor = 1; hasReporter = 0 :: else fi
+}
+
+/* Without the grace period, a client that got a longer timeout on a reconnect can rely only on the logged one. */
+#define trustedUntil (usedGrace -> END : min(TIMEOUT, loggedTimeout))
+#define olderExpires(l) (g[l].leads && g[l].isOlder && g[l].promised > activeIn && g[l].count >= loggedTimeout)
+#define newest(l) (g[l].leads && !g[l].isOlder && g[l].promised == epoch)
+#define knownTimeout (isSuccessor -> loggedTimeout : TIMEOUT)
+#define knownAge (hasReporter -> sinceReported : silence)
+#define isOver (knownAge >= knownTimeout + EXTRA)
+#define earlierLeaseIsOver (!reporterIsStale || silence >= knownTimeout + EXTRA || !rule(GRACE_OTHER_REPORTER))
+#define waitIsRemoved (isSuccessor -> !rule(GRACE_SUCCESSOR_WAITS) : !rule(GRACE_LEADER_WAITS))
+#define newestExpires ((newest(0) || newest(1) || newest(2)) && knownAge >= knownTimeout \
+  && (waitIsRemoved || isOver || (reportedLate && earlierLeaseIsOver)))
+
+inline gCheck() {
+  assert(!(witness && usedGrace && isSuccessor));
+  tooEarly = activeIn && silence < trustedUntil && (olderExpires(0) || olderExpires(1) || olderExpires(2) || newestExpires);
+  assert(!tooEarly)
+}
+
+/* The first part covers the ages, so a run with older servers ends if its activity gets no grace period. */
+#define G_STEP(guard, text, a, b, action) \
+  :: d_step { silence < END && (!reconfig || !activeIn || granted) && (guard) -> printf(text, a, b); action; gCheck() }
+#define works(l) (g[l].leads && !g[l].isOlder && g[l].followers)
+
+/* The operator's part: a further server is rolled back only when the earlier ones serve, and not right after an election or an upgrade. */
+#define isRolling(a, b) (!g[a].isAway && !g[b].isAway && !justUpgraded && !(justElected && (g[a].isOlder || g[b].isOlder)))
+
+#define G_OF_PAIR(l, v) \
+  G_STEP(epoch < epochs && (epoch || (l == 0 && v == 1)) && mayFollow(v, l), "%d leads with %d\n", l, v, gLead(l); gFollow(v, l)) \
+  G_STEP(g[l].leads && g[v].promised <= g[l].promised && (g[v].promised == g[l].promised || mayFollow(v, l)), \
+    "%d connects to %d\n", v, l, gFollow(v, l)) \
+  G_STEP(g[l].isOlder && g[v].isBound && g[v].wait == STOPPED, "%d begins to wait for the older leader %d\n", v, l, \
+    gLeave(v); g[v].wait = RUNNING) \
+  G_STEP(has(g[l].followers, v) && g[v].isAway && (!g[l].hasGranted || !rule(GRACE_LATE_ADMISSION)), "%d serves under %d\n", v, l, \
+    g[v].isAway = 0)
+
+#define G_CONFIRM(l, logged, behind) \
+  G_STEP(works(l) && !activeIn && (!reconfig || (logged == TIMEOUT && !behind)), \
+    "%d confirms activity; logged timeout and master: %d\n", l, 10 * logged + behind, confirm(l, logged, behind))
+
+#define G_OF_SERVER(l, a, b) \
+  G_OF_PAIR(l, a) \
+  G_OF_PAIR(l, b) \
+  G_CONFIRM(l, 1, 0) G_CONFIRM(l, 2, 0) G_CONFIRM(l, 3, 0) G_CONFIRM(l, 2, 1) \
+  G_STEP(true, "%d leaves epoch %d\n", l, g[l].promised, gLeave(l)) \
+  G_STEP(true, "%d restarts with the current release in epoch %d\n", l, g[l].promised, gRestart(l, 0)) \
+  G_STEP(reconfig && (isRolling(a, b) || !rule(GRACE_ROLLING_ROLLBACK)), \
+    "%d restarts as an older server in epoch %d\n", l, g[l].promised, gRestart(l, 1)) \
+  G_STEP(g[l].leads && !g[l].isOlder, "%d sends a heartbeat to the set %d\n", l, g[l].followers, gHeartbeat(l)) \
+  G_STEP(reconfig && works(l), "%d meets the older server %d\n", l, JOINER, meet(l, JOINER, 1)) \
+  G_STEP(reconfig && works(l) && epoch < epochs && g[l].others && (!g[l].isBound || !rule(GRACE_LATE_RECONFIG)), \
+    "%d is replaced by an older server in a reconfiguration of epoch %d\n", l, g[l].promised, gRestart(l, 1); gLead(l))
+
+inline gTime() {
+  justElected = 0; justUpgraded = 0;
+  silence = (activeIn -> silence + 1 : 0);
+  sinceReported = (hasReporter -> sinceReported + 1 : 0);
+  for (i : 0 .. 2) {
+    advance(g[i].wait);
+    if :: !g[0].isOlder && !g[1].isOlder && !g[2].isOlder && rule(GRACE_WAIT_LAPSES) -> g[i].wait = STOPPED :: else fi;
+    advance(g[i].runOut);
+    g[i].count = (g[i].leads && g[i].isOlder && activeIn && g[i].promised > activeIn -> min(g[i].count + 1, END) : 0)
+  }
+  skip
+}
+
 init {
   d_step {
     c_code { epochs = atoi(getenv("EPOCHS")); ageMax = atoi(getenv("TIME")); reconfig = atoi(getenv("RECONFIG")); };
-    c_code { without = atoi(getenv("WITHOUT")); witness = atoi(getenv("WITNESS")); };
+    c_code { without = atoi(getenv("WITHOUT")); witness = atoi(getenv("WITNESS")); grace = atoi(getenv("GRACE")); };
     s[0].age = ageMax; s[1].age = ageMax; s[2].age = ageMax
   }
-  do
-  OF_SERVER(0, 1, 2)
-  OF_SERVER(1, 0, 2)
-  OF_SERVER(2, 0, 1)
-  STEP(epoch < epochs && reconfiguredIn, "%d leads alone after epoch %d\n", 2, epoch, lead(2, 0))
-  TIME(1) TIME(2) TIME(3) TIME(4) TIME(5) TIME(6)
-  od
+  if
+  :: !grace ->
+    do
+    OF_SERVER(0, 1, 2)
+    OF_SERVER(1, 0, 2)
+    OF_SERVER(2, 0, 1)
+    STEP(epoch < epochs && reconfiguredIn, "%d leads alone after epoch %d\n", 2, epoch, lead(2, 0))
+    TIME(1) TIME(2) TIME(3) TIME(4) TIME(5) TIME(6)
+    od
+  :: grace ->
+    do
+    G_OF_SERVER(0, 1, 2)
+    G_OF_SERVER(1, 0, 2)
+    G_OF_SERVER(2, 0, 1)
+    G_STEP(true, "%d unit of time passes after a silence of %d\n", 1, silence, gTime())
+    G_STEP(granted && silence < TIMEOUT, "%d response uses the grace period after a silence of %d\n", 1, silence, usedGrace = 1)
+    G_STEP(!reconfig && activeIn && !reporterIsStale, "%d report of an older connection arrives after a silence of %d\n", 1, silence, \
+      hasReporter = 1; reporterIsStale = 1; reportedLate = 0; sinceReported = 0)
+    /* A report of the client's own server would name the session once the client has used the grace period. That is new activity. */
+    G_STEP(hasReporter && (reporterIsStale || behindMaster || !usedGrace) && (sinceReported >= knownTimeout || !rule(GRACE_LATE_REPORT)), \
+      "%d report without the session arrives at an age of %d\n", 1, sinceReported, reportedLate = 1)
+    od
+  fi
 }
