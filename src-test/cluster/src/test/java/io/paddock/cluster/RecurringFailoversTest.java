@@ -17,7 +17,7 @@ class RecurringFailoversTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    /** Each leader works for 1 to 1.5 s, which is less than the timeout. Five such terms exceed 4/3 of the timeout plus a tick. */
+    /** Each leader works for 1 to 1.5 s, which is less than the timeout. Six such terms exceed the grace period plus 2/3 of the timeout. */
     @Test
     void aDeadSessionExpiresWhileLeadersKeepChanging(@TempDir Path directory) throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.ofThree(

@@ -12,6 +12,7 @@ final class DeadSession implements WorkingLeader.Listener {
     private final SimWorld world;
     private final WorkingLeader leader;
     private final List<SimPeer> voters;
+    private final SimPeer home;
     private final long id;
     private final int timeoutMs;
     private final long commitMs;
@@ -31,6 +32,9 @@ final class DeadSession implements WorkingLeader.Listener {
     private long restartedMs;
 
     private int failovers;
+    /** Whether the leader has always been in contact with the client's server. It then need not wait for the grace period. */
+    private boolean serverWasHeard = true;
+
     private boolean expired;
 
     private DeadSession(SimWorld world, WorkingLeader leader, ClientSession client, long fsyncMs) {
@@ -39,6 +43,7 @@ final class DeadSession implements WorkingLeader.Listener {
         this.voters = world.ensemble().voters().stream()
                 .map(world.workload().peers()::get)
                 .toList();
+        this.home = client.socket().peer();
         this.id = client.id();
         this.timeoutMs = client.timeoutMs();
         // The expiry waits for the running fsync, and then for its own.
@@ -47,8 +52,8 @@ final class DeadSession implements WorkingLeader.Listener {
 
     /** Kills a client that has just got its session. */
     static DeadSession of(ClientSession client, SimWorld world, WorkingLeader leader, long fsyncMs) {
-        client.disconnect();
         DeadSession dead = new DeadSession(world, leader, client, fsyncMs);
+        client.disconnect();
         leader.add(dead);
         return dead;
     }
@@ -60,6 +65,7 @@ final class DeadSession implements WorkingLeader.Listener {
     @Override
     public void onOutage() {
         contactMs.clear();
+        serverWasHeard = false;
     }
 
     @Override
@@ -94,7 +100,7 @@ final class DeadSession implements WorkingLeader.Listener {
         expired = !server.tree().sessions().containsKey(id);
         if (expired) {
             world.trace().line(server.sid(), () -> "has expired " + this);
-        } else if (countedMs > timeoutMs + extraThirdMs() + world.zabOptions().tickMs() + commitMs) {
+        } else if (countedMs > timeoutMs + extraMs() + world.zabOptions().tickMs() + commitMs) {
             throw new Broken("L11", server + " has not expired " + this);
         }
     }
@@ -103,6 +109,7 @@ final class DeadSession implements WorkingLeader.Listener {
         for (SimPeer voter : voters) {
             contactMs.put(voter, leader.reaches(voter) ? contactMs.getOrDefault(voter, 0L) + SAMPLE_MS : 0);
         }
+        serverWasHeard &= voters.contains(home) && leader.reaches(home);
         if (hasSteadyContact(server)) {
             countedMs += SAMPLE_MS;
         } else {
@@ -121,8 +128,14 @@ final class DeadSession implements WorkingLeader.Listener {
         return contactMs.get(voter) > 2 * leader.heartbeatMs();
     }
 
-    private long extraThirdMs() {
-        return failovers == 0 ? 0 : timeoutMs / 3;
+    private long extraMs() {
+        long graceMs = serverWasHeard && failovers == 0 ? 0 : graceExtraMs(timeoutMs);
+        return Math.max(graceMs, failovers == 0 ? 0 : timeoutMs / 3);
+    }
+
+    /** The time by which the grace period of 5 s may delay an expiry (decision 0051). */
+    static long graceExtraMs(int timeoutMs) {
+        return Math.max(0, Math.min(timeoutMs, 5_000) - timeoutMs / 3);
     }
 
     @Override
@@ -130,7 +143,7 @@ final class DeadSession implements WorkingLeader.Listener {
         long deadMs = countedMs + withoutLeaderMs + heartbeatsMs + missedMs + restartedMs;
         return "the dead session " + Zxid.toHex(id) + " after " + deadMs + " ms and " + failovers
                 + " failovers; allowed ms: timeout " + timeoutMs
-                + ", extra third " + extraThirdMs() + ", tick "
+                + ", extra third or grace period " + extraMs() + ", tick "
                 + world.zabOptions().tickMs() + ", commit " + commitMs
                 + ", without a leader " + withoutLeaderMs + ", heartbeats " + heartbeatsMs + ", missed by a voter "
                 + missedMs

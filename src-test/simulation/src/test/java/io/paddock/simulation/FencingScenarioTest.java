@@ -12,6 +12,7 @@ import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.TryRemove;
+import io.paddock.server.zab.ages.Grace;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Revalidation;
 import java.util.List;
@@ -101,6 +102,7 @@ class FencingScenarioTest {
     @Test
     void aZooKeeperLearnerIsAnsweredOnlyAfterTheMarkerIsCommitted() {
         start(5, 0);
+        restartWithoutMarkers(2);
         stage.peer(2).kill("ZooKeeper takes its place");
         ClientSession client = clientWithADelayedWriteAt(1);
         client.abandon();
@@ -131,9 +133,12 @@ class FencingScenarioTest {
         restartWithoutMarkers(2);
         ClientSession client = clientWithADelayedWriteAt(4);
         clients.cutOff(4);
-        assertThat(clients.replaceLeader(1, 2).sid()).isEqualTo(2);
-        stage.boot(3);
-        stage.leaderOf(3);
+        stage.peer(3).pause(60_000);
+        clients.network().breakLinksOf(3);
+        stage.await("server 2 leads", stage.peer(2)::leads);
+        stage.peer(3).pause(0);
+        stage.await("server 3 steps down", () -> !stage.peer(3).leads());
+        stage.leaderOf(1, 3);
         clients.move(client, 1);
         clients.replaceLeader(1, 3);
         stage.mend();
@@ -278,6 +283,7 @@ class FencingScenarioTest {
         stage.peer(sid).closesConnections(1);
         stage.boot(sid);
         clients.awaitAllServing();
+        stage.pass(Grace.EXTRA_MS_MAX + 100); // Until then, the voters would not follow it at once.
     }
 
     private ClientSession clientWithADelayedWriteAt(long sid) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.protocol.Ping;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.learner.ActiveSessions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class HoldDeadlineScenarioTest {
     /** The follower keeps its role until the leader drops it at the sync limit, long after the expiry. */
     @Test
     void aFollowerWhosePacketsToTheLeaderAreLostClosesBeforeTheExpiry() {
-        start(ClientStage.stage(3, 0, Variant.USUAL));
+        start(Stage.of(Members.majority(3, 0), 0, Variant.USUAL, ZabOptions.of(200, 10, 40)));
         ClientSession client = busyClientAt(1);
         clients.network().cut(1, 3);
         requireMarginBeforeExpiry(client);
@@ -87,7 +88,7 @@ class HoldDeadlineScenarioTest {
         start(ClientStage.stage(3, 1, Variant.OBSERVER_MASTERS));
         ClientSession client = busyClientAt(4);
         clients.network().cut(clients.masterOf(4), 3);
-        stage.pass(1_000);
+        stage.pass(TIMEOUT_MS);
         clients.cutOff(4);
         requireMarginBeforeExpiry(client);
     }
@@ -199,13 +200,14 @@ class HoldDeadlineScenarioTest {
     @Test
     void activityDuringAHoldIsReportedAfterIt() {
         start(ClientStage.stage(3, 0, Variant.USUAL));
-        ClientSession client = clients.connect(1, TIMEOUT_MS);
+        int timeoutMs = 15_000; // The leader waits for no grace period.
+        ClientSession client = clients.connect(1, timeoutMs);
         clients.cutOff(1);
-        stage.pass(TIMEOUT_MS / 3);
+        stage.pass(1_000);
         client.send(new Ping());
         stage.pass(300);
         stage.mend();
-        stage.pass(TIMEOUT_MS - 500);
+        stage.pass(timeoutMs - 500);
         clients.requireKept(client);
         clients.finish();
     }

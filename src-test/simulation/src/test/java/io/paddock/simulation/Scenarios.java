@@ -44,6 +44,7 @@ final class Scenarios {
             HoldDeadlineScenarioTest.class,
             SessionTrustScenarioTest.class,
             SessionClockScenarioTest.class,
+            GraceScenarioTest.class,
             DiskStallScenarioTest.class,
             FencingScenarioTest.class,
             SlowReconnectScenarioTest.class,

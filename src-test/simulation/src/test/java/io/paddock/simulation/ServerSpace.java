@@ -98,7 +98,7 @@ final class ServerSpace {
                 yield QuorumPacket.of(packet.type(), packet.zxid(), plain);
             }
             case LEADER_INFO -> QuorumPacket.of(packet.type(), packet.zxid(), new LeaderInfo(false, null).toBytes());
-            case CAPACITY, PROBE, SESSION_AGES, LOG_PART_END, DIVERGED, TRANSFER, LEADER_ACK ->
+            case CAPACITY, PROBE, SESSION_AGES, GRACE, LOG_PART_END, DIVERGED, TRANSFER, LEADER_ACK ->
                 throw new Broken("Q8", peer + " imitates ZooKeeper, and its connection carries " + packet.type());
             default -> packet;
         };

@@ -17,9 +17,11 @@ import org.junit.jupiter.api.Test;
 class SessionClockScenarioTest {
 
     private static final ZabOptions OPTIONS = ZabOptions.of(200, 10, 25);
-    private static final int TIMEOUT_MS = 6_000;
+    /** So long that the grace period delays no expiry. */
+    private static final int TIMEOUT_MS = 15_000;
+
     /** A new leader that wrongly takes this age expires the session after half of its timeout. */
-    private static final long STALE_AGE_MS = 5_000;
+    private static final long STALE_AGE_MS = 12_500;
 
     private Stage stage = new Stage(3, 0, OPTIONS);
     private Probe client;
@@ -31,7 +33,7 @@ class SessionClockScenarioTest {
     void aDeadSessionExpiresAlthoughEveryLeaderIsKilled() {
         open(1, 2, 3);
         for (int i = 0; i < 4; i++) {
-            stage.pass(1_750);
+            stage.pass(4_375);
             assertThat(isOpen()).isTrue();
             SimPeer leader = stage.leaderOf();
             leader.kill("test");
@@ -39,7 +41,7 @@ class SessionClockScenarioTest {
             stage.leaderOf();
             leader.boot();
         }
-        stage.pass(1_750);
+        stage.pass(4_375);
         assertThat(isOpen()).isFalse();
     }
 
@@ -77,8 +79,8 @@ class SessionClockScenarioTest {
         stage.await("the client has moved", Probe.resume(client, stage.peer(3), TIMEOUT_MS)::isOpen);
         touchAt(3);
         stage.pass(1);
-        stage.peer(3).pause(4_500);
-        stage.pass(TIMEOUT_MS + 2_000);
+        stage.peer(3).pause(11_250);
+        stage.pass(TIMEOUT_MS + 5_000);
         assertThat(isOpen()).isFalse();
     }
 
@@ -87,13 +89,13 @@ class SessionClockScenarioTest {
         stage.simulation().world().workload().useSessionScope(SessionScope.LOCAL);
         open(1, 2, 3);
         for (int i = 0; i < 4; i++) {
-            stage.pass(1_750);
+            stage.pass(4_375);
             assertThat(stage.peer(1).replica().status().localSessions()).isOne();
             network().breakLinksOf(1);
             stage.pass(10);
             stage.leaderOf(1);
         }
-        stage.pass(1_750);
+        stage.pass(4_375);
         assertThat(stage.peer(1).replica().status().localSessions()).isZero();
     }
 
@@ -108,7 +110,7 @@ class SessionClockScenarioTest {
         }
         stage.pass(STALE_AGE_MS);
         killLeader();
-        stage.pass(4_000);
+        stage.pass(10_000);
         assertThat(stage.peer(2).tree().sessions()).isEmpty();
     }
 
@@ -116,7 +118,7 @@ class SessionClockScenarioTest {
     void votersForgetTheAgeOfAClosedSession() {
         openAndAge(1, 2, 3);
         assertThat(stage.peer(1).process().ages().activeMs(client.sessionId())).isNotEqualTo(ActivityTimes.UNKNOWN);
-        stage.pass(2_000);
+        stage.pass(5_000);
         assertThat(stage.peer(1).process().ages().activeMs(client.sessionId())).isEqualTo(ActivityTimes.UNKNOWN);
     }
 
@@ -134,10 +136,10 @@ class SessionClockScenarioTest {
     void timeWithoutALeaderDoesNotCount() {
         openAndAge(1, 2, 3);
         confirmActivityWithoutServer2();
-        stage.peer(1).pause(15_000);
-        stage.peer(2).pause(15_000);
+        stage.peer(1).pause(37_500);
+        stage.peer(2).pause(37_500);
         stage.peer(3).kill("test");
-        stage.pass(15_000);
+        stage.pass(37_500);
         requireWholeTimeout();
     }
 
@@ -172,6 +174,8 @@ class SessionClockScenarioTest {
 
     @Test
     void votersForgetTheirAgesUnderALeaderThatSendsNone() {
+        // The voters wait for the grace periods first, which needs a longer initLimit.
+        stage = new Stage(3, 0, ZabOptions.of(200, 25, 25));
         openAndAge(1, 2, 3);
         stage.peer(3).kill("downgrade");
         stage.peer(3).closesConnections(1);
@@ -281,8 +285,8 @@ class SessionClockScenarioTest {
     @Test
     void anIdleClientThatReconnectedWithALongerTimeoutCanReturn() {
         open(1, 2, 3);
-        stage.await("the client has reconnected", Probe.resume(client, stage.peer(3), 30_000)::isOpen);
-        stage.pass(10_000);
+        stage.await("the client has reconnected", Probe.resume(client, stage.peer(3), 75_000)::isOpen);
+        stage.pass(25_000);
         killLeader();
         requireWholeTimeout();
     }

@@ -416,13 +416,13 @@ class SessionScenarioTest {
         Stage stage = new Stage(3);
         stage.boot(1, 2, 3);
         SimPeer leader = stage.leaderOf(1, 2, 3);
-        Probe probe = Probe.at(stage.peer(1), 1_500);
+        Probe probe = Probe.at(stage.peer(1), 15_000);
         stage.await("a session", probe::isOpen);
         stage.done(probe.createEphemeral("/mine"));
-        stage.pass(500);
+        stage.pass(5_000);
         leader.kill("test");
         SimPeer next = stage.leaderOf(1, 2);
-        stage.pass(1_400);
+        stage.pass(14_900);
         assertThat(stage.has(next, "/mine")).as("it still has time").isTrue();
         stage.await("it expires", () -> !stage.has(next, "/mine"));
     }

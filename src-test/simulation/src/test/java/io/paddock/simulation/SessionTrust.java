@@ -86,11 +86,25 @@ final class SessionTrust {
             reportedRequestMs = requestsMs.remove();
         }
         // A pause also delays the reports.
-        if (server.pausedUntilMs() <= noticedSinceMs
-                && world.workload().peers().values().stream().allMatch(SimPeer::alwaysKeepsConnections)) {
+        if (server.pausedUntilMs() <= noticedSinceMs && hasDeadlines(server)) {
             requiredUntilMs = Math.max(requiredUntilMs, Math.min(trustedUntilMs(), reportedRequestMs + timeoutMs));
             expiriesMs.forEach(this::check);
         }
+    }
+
+    private boolean hasDeadlines(SimPeer server) {
+        boolean hasConfirmingLeader = server.serves() && server.replicaRole().leadership() != null;
+        return world.workload().peers().values().stream().allMatch(SimPeer::alwaysKeepsConnections)
+                || (!server.isOlder()
+                        && (hasConfirmingLeader || server.process().heldForMs() > 0));
+    }
+
+    /** Random restarts do not keep to the pace of a rolling rollback, so a quorum may have forgotten the grace period. */
+    private long forgottenGraceMs(long proposedMs) {
+        long sinceMs = proposedMs - 2L * timeoutMs - DeadSession.graceExtraMs(timeoutMs);
+        boolean isHasty =
+                world.workload().peers().values().stream().anyMatch(peer -> peer.hastyRollbackMs() >= sinceMs);
+        return isHasty ? DeadSession.graceExtraMs(timeoutMs) : 0;
     }
 
     void onExpiryProposed(long zxid) {
@@ -102,7 +116,10 @@ final class SessionTrust {
     private void check(long zxid, long proposedMs) {
         boolean clocksAgree = world.workload().peers().values().stream()
                 .allMatch(peer -> peer.clock().rate() == 1);
-        if (proposedMs + (clocksAgree ? 0 : timeoutMs / 6) < requiredUntilMs) {
+        if (proposedMs
+                        + (clocksAgree ? 0 : (timeoutMs + DeadSession.graceExtraMs(timeoutMs)) / 6)
+                        + forgottenGraceMs(proposedMs)
+                < requiredUntilMs) {
             forbid("G6", zxid, proposedMs, requiredUntilMs);
         } else if (proposedMs + (clocksAgree ? 0 : timeoutMs / 10) < grantedUntilMs) {
             forbid("S12", zxid, proposedMs, grantedUntilMs);

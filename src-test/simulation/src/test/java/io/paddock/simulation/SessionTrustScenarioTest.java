@@ -28,19 +28,21 @@ class SessionTrustScenarioTest {
     private ClientStage clients;
 
     @Test
-    void aHeldClientGetsResponsesForOnlyAThirdOfItsTimeout() {
+    void aHeldClientGetsResponsesOnlyDuringItsGracePeriod() {
         start(3);
         ClientSession client = busyClientAt(1);
         clients.cutOff(1);
         requireNoTrustAtExpiry(client);
     }
 
-    /** The client pinged almost a third of its timeout ago, and becomes busy when the hold begins. */
+    /** The client pinged almost a grace period ago, and becomes busy when the hold begins. */
     @Test
     void aHoldAllowsAnIdleClientNoTimeForConfirmation() {
         start(3);
         ClientSession client = clients.connect(1, TIMEOUT_MS);
-        stage.pass(TIMEOUT_MS / 3 - 100);
+        stage.pass(500);
+        client.send(new Ping());
+        stage.pass(TIMEOUT_MS - 400);
         clients.cutOff(1);
         requireNoTrustAtExpiry(clients.pinging(client));
     }
@@ -61,7 +63,7 @@ class SessionTrustScenarioTest {
         client.send(new AddWatch(A, AddWatchMode.PERSISTENT));
         ClientSession writer = clients.connect(2);
         clients.network().cut(1, 3);
-        for (int ms = 0; ms < TIMEOUT_MS; ms += 100) {
+        for (int ms = 0; ms < TIMEOUT_MS * 4 / 3; ms += 100) {
             writer.send(set(A));
             stage.pass(100);
         }
@@ -165,7 +167,9 @@ class SessionTrustScenarioTest {
     @Test
     void withheldResponsesFollowSoonAfterTheHold() {
         startWithDefaultTickTime();
-        ClientSession client = busyClientAt(1);
+        // A connection has no grace period before its first request is confirmed.
+        ClientSession client = clients.connect(1, TIMEOUT_MS);
+        stage.pass(600);
         stage.peer(3).pause(3_000);
         clients.awaitHold(1);
         List<Response> responses = new ArrayList<>();
@@ -199,7 +203,9 @@ class SessionTrustScenarioTest {
     /** A confirmation takes almost a third of the timeout here. The periodic report of activity would make it too late for some clients. */
     @Test
     void idleClientsGetTheirResponsesOnALongLine() {
-        startWithDefaultTickTime();
+        stage = Stage.of(Members.majority(3, 0), 0, Variant.USUAL, ZabOptions.of(2_000, 10, 5));
+        stage.peer(1).closesConnections(1); // So no session gets a grace period.
+        clients = new ClientStage(stage);
         clients.network().congest(600);
         stage.pass(5_000);
         List<ClientSession> idle = new ArrayList<>();

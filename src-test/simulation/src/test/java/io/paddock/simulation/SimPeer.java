@@ -21,6 +21,7 @@ import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.ages.Grace;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.QuorumPacket;
 import io.paddock.server.zab.wire.RecordedVoters;
@@ -62,6 +63,11 @@ final class SimPeer implements Party {
     private boolean keptDown;
     private ServingOptions servingOptions;
     private double closesConnectionsChance;
+    /** Whether the latest process keeps no connections, and so stands for ZooKeeper or an older release. */
+    private boolean isOlder;
+
+    private long upgradedMs = Long.MIN_VALUE;
+    private long hastyRollbackMs = Long.MIN_VALUE;
     private boolean wiped;
     /** What is left of a log that has lost its end, while the process acts as one without data; otherwise null. */
     private GhostNode withheld;
@@ -139,6 +145,13 @@ final class SimPeer implements Party {
     /** Draws the options of a new process. */
     ZabOptions zabOptions() {
         ZabOptions usual = world.zabOptions();
+        boolean wasOlder = isOlder;
+        isOlder = (closesConnectionsChance != 0 && luck.chance(closesConnectionsChance)) || space.imitatesZooKeeper();
+        if (wasOlder && !isOlder) {
+            upgradedMs = world.agenda().nowMs();
+        } else if (isOlder && !wasOlder && mayRollbackBeHasty()) {
+            hastyRollbackMs = world.agenda().nowMs();
+        }
         return new ZabOptions(
                 usual.tickMs(),
                 usual.initLimitMs(),
@@ -149,7 +162,26 @@ final class SimPeer implements Party {
                 usual.truncateOrphans(),
                 usual.syncAsksQuorum(),
                 usual.followersCommit(),
-                (closesConnectionsChance == 0 || !luck.chance(closesConnectionsChance)) && !space.imitatesZooKeeper());
+                !isOlder);
+    }
+
+    boolean isOlder() {
+        return isOlder;
+    }
+
+    /** Whether a rollback of this server may break the assumption of decision 0051 now. */
+    private boolean mayRollbackBeHasty() {
+        long recentMs = world.agenda().nowMs() - 2 * Grace.EXTRA_MS_MAX;
+        return world.membersChange()
+                || world.workload().peers().values().stream()
+                        .anyMatch(peer -> (peer != this && peer.isOlder)
+                                || peer.upgradedMs >= recentMs
+                                || !peer.ensemble().sameMembers(world.ensemble()));
+    }
+
+    /** The time of this server's last such rollback; {@link Long#MIN_VALUE} if there was none. */
+    long hastyRollbackMs() {
+        return hastyRollbackMs;
     }
 
     boolean isStandalone() {

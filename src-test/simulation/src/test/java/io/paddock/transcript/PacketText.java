@@ -127,7 +127,7 @@ final class PacketText {
 
     /** Of a leader that writes session markers, as all leaders before it did. */
     static QuorumPacket paddockLeaderInfo(long zxid) {
-        LeaderInfo info = new LeaderInfo(true, new Leadership(Zxid.epoch(zxid), 0));
+        LeaderInfo info = new LeaderInfo(true, new Leadership(Zxid.epoch(zxid), 0)).withSessionAges(true);
         return QuorumPacket.of(PacketType.LEADER_INFO, zxid, info.toBytes());
     }
 

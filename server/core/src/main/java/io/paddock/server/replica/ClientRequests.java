@@ -245,7 +245,7 @@ public final class ClientRequests {
     Applied publish(EnsembleRole role) {
         Applied batch = stream.end(state.tree(), offersTracking());
         batch.closedSessions().forEach(attachments::onSessionEnded);
-        hold.confirm(role);
+        hold.confirm(role, state.tree().sessions());
         serving.onApplied(state.tree().lastZxid());
         return batch;
     }

@@ -101,7 +101,7 @@ final class ConnectionHold {
         }
         cutOff = false;
         requests.hold();
-        confirm(ended);
+        confirm(ended, timeoutsMs);
         // If an earlier hold dropped a session's creation, no transaction will ever close that session.
         attachments
                 .all()
@@ -133,12 +133,15 @@ final class ConnectionHold {
      * confirmed. Call only after all commits have been applied. A confirmation lists the sessions that are about to expire, but omits a
      * session whose expiry is already committed.
      */
-    void confirm(EnsembleRole role) {
+    void confirm(EnsembleRole role, Map<Long, Integer> timeoutsMs) {
         ReportConfirmation confirmation = role.confirmation();
         if (confirmation.beforeMs() > confirmedMs) {
             confirmedMs = confirmation.beforeMs();
             confirmation.expiring().forEach(attachments::onExpiring);
-            attachments.confirmBefore(confirmedMs);
+            boolean granted = role.grantsGrace() && !time.isManual();
+            // A new leader waits only for the grace period of the timeout with which the session was created.
+            attachments.confirmBefore(
+                    confirmedMs, each -> granted && each.timeoutMs() <= timeoutsMs.getOrDefault(each.sessionId(), 0));
         }
         if (isActive()) {
             attachments.connectedUntil(Long.MIN_VALUE);

@@ -251,7 +251,7 @@ public final class Replica {
         clients.serving().afterCommits();
         clients.serving().onTick();
         if (!history.hasUnapplied()) {
-            hold.confirm(role());
+            hold.confirm(role(), state.tree().sessions());
         }
         hold.onTick(role(), participation::releasesClients, () -> tree().sessions());
         if (!stopping && mayBeRead()) { // Otherwise no client can send a heartbeat.

@@ -57,6 +57,9 @@ public final class Discovering implements EnsembleRole, Joining {
     private boolean promiseCounts;
     private LeaderInfo leader;
 
+    /** The LEADERINFO of an older leader, while grace periods keep this server from responding; otherwise null. */
+    private QuorumPacket postponed;
+
     /**
      * An observer master is dialled once, and has a tick for its first word: there are others.
      *
@@ -83,12 +86,16 @@ public final class Discovering implements EnsembleRole, Joining {
 
     @Override
     public long waitingSinceMs() {
-        return epoch == -1 ? begunMs : NOT_WAITING;
+        return awaitsLeader() ? begunMs : NOT_WAITING;
     }
 
     /** When the last connection opened, if LEADERINFO is still to come; otherwise {@link #NOT_WAITING}. */
     public long linkedMs() {
-        return epoch == -1 ? linkedMs : NOT_WAITING;
+        return awaitsLeader() ? linkedMs : NOT_WAITING;
+    }
+
+    private boolean awaitsLeader() {
+        return epoch == -1 && postponed == null;
     }
 
     @Override
@@ -158,7 +165,7 @@ public final class Discovering implements EnsembleRole, Joining {
             return this;
         }
         // What stands before the port of a leader, a proxy or a mesh, may take the dial of one that is not open yet.
-        if (epoch == -1 && mute < muteLinksMax) {
+        if (awaitsLeader() && mute < muteLinksMax) {
             mute++;
             link = NO_LINK;
             return onDialFailed(nowMs, effects);
@@ -197,6 +204,10 @@ public final class Discovering implements EnsembleRole, Joining {
             throw new ProtocolViolation(master + " offers epoch " + offered + ", and this server knows of " + accepted
                     + ": the difference is implausibly large");
         }
+        postponed = offered > accepted && mustWaitForGrace(nowMs) ? packet : null;
+        if (postponed != null) {
+            return this;
+        }
         epoch = offered;
         onDiskMoved(nowMs);
         promiseCounts = offered > accepted && !self.history().blank();
@@ -212,6 +223,14 @@ public final class Discovering implements EnsembleRole, Joining {
         }
         self.history().persistEpochs(offered, self.history().currentEpoch(), effects);
         return this;
+    }
+
+    private boolean mustWaitForGrace(long nowMs) {
+        return !leader.sessionAges()
+                && self.options().keepConnections()
+                && counts()
+                && !self.guard().isSuperseded()
+                && !self.history().gracePromise().allowsOlderLeader(nowMs);
     }
 
     /** The promise has {@code initLimit} for each of its fsyncs. */
@@ -230,9 +249,12 @@ public final class Discovering implements EnsembleRole, Joining {
 
     @Override
     public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
+        if (postponed != null) {
+            return mustWaitForGrace(nowMs) ? this : onPacket(link, postponed, nowMs, effects);
+        }
         if (hasUsedInitLimit(nowMs)
                 || (!master.leads() && nowMs - self.options().tickMs() >= linkedMs())) {
-            long silent = master.leads() && epoch == -1 ? master.sid() : Looking.NOBODY;
+            long silent = master.leads() && awaitsLeader() ? master.sid() : Looking.NOBODY;
             return leave(new Looking("discovery with " + master + " timed out", true, silent), effects);
         }
 

@@ -107,6 +107,11 @@ public sealed interface EnsembleRole
         return ReportConfirmation.NONE;
     }
 
+    /** Whether the {@link #confirmation} starts grace periods. An observer master passes on no grant, because its leader cannot tell when the observer last reported. */
+    default boolean grantsGrace() {
+        return false;
+    }
+
     /** Whether this learner hears its leader, but has had no confirmation for the leader timeout. The link may work in one direction only. */
     default boolean areReportsOverdue() {
         return false;

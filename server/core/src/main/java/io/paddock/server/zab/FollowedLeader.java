@@ -14,6 +14,7 @@ import io.paddock.server.zab.peer.ClientSide;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.peer.LinkWindow;
 import io.paddock.server.zab.wire.CapacityPacket;
+import io.paddock.server.zab.wire.GraceState;
 import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.ProtocolViolation;
@@ -60,6 +61,8 @@ final class FollowedLeader {
      * on a slow network, confirmations are overdue but keep arriving.
      */
     private boolean confirmationsStopped;
+
+    private boolean grantsGrace;
 
     private ClientSide clients = ClientSide.NOBODY;
     /** The leader's last proposed zxid, as of its last PING. */
@@ -113,6 +116,10 @@ final class FollowedLeader {
 
     ReportConfirmation confirmation() {
         return confirmation;
+    }
+
+    boolean grantsGrace() {
+        return grantsGrace;
     }
 
     long epoch() {
@@ -192,9 +199,19 @@ final class FollowedLeader {
         switch (packet.type()) {
             case SYNC, REVALIDATE, REQUEST, PROBE -> clients.onAnswered(packet);
             case CAPACITY -> onCapacity(packet, effects);
+            case GRACE -> onGrace(GraceState.read(packet));
             case LEADER_INFO, NEW_LEADER, UP_TO_DATE -> onNextEpoch(packet, effects);
             case DIFF, TRUNC, SNAP -> throw ProtocolViolation.unexpected(packet, "for a server in sync");
             default -> {} // Specification, quorum protocol 7.2: unknown packets are ignored.
+        }
+    }
+
+    private void onGrace(GraceState state) {
+        grantsGrace = state == GraceState.GRANTED;
+        if (state == GraceState.RELEASED) {
+            history.gracePromise().release();
+        } else {
+            history.gracePromise().bind();
         }
     }
 

@@ -150,6 +150,11 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
     }
 
     @Override
+    default boolean grantsGrace() {
+        return leader().grantsGrace();
+    }
+
+    @Override
     default boolean serves() {
         return true;
     }

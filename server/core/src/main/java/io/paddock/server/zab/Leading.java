@@ -13,6 +13,7 @@ import io.paddock.server.zab.leader.EpochRollover;
 import io.paddock.server.zab.leader.FollowerWindows;
 import io.paddock.server.zab.leader.Followership;
 import io.paddock.server.zab.leader.LeaderAges;
+import io.paddock.server.zab.leader.LeaderGrace;
 import io.paddock.server.zab.leader.Learner;
 import io.paddock.server.zab.leader.Learners;
 import io.paddock.server.zab.leader.Promises;
@@ -53,6 +54,7 @@ public final class Leading implements EnsembleRole {
     private final StepDownChecks checks;
     private final SyncRounds syncs;
     private final LeaderAges ages;
+    private final LeaderGrace grace;
     private final CatchUpThrottle catchUps;
     private final FollowerWindows windows;
     private final EnforcedCapacity capacity;
@@ -89,6 +91,7 @@ public final class Leading implements EnsembleRole {
         this.learners = learners;
         this.syncs = new SyncRounds(self, learners);
         this.ages = new LeaderAges(self, learners);
+        this.grace = new LeaderGrace(self, learners);
         this.broadcast = new Broadcast(self, learners, proposalQuorums, syncs, lastZxid);
         this.rollover = new EpochRollover(self, learners, broadcast, epoch);
         this.checks = new StepDownChecks(self, learners, proposalQuorums, broadcast, nowMs);
@@ -336,7 +339,7 @@ public final class Leading implements EnsembleRole {
 
     private void serveSynchronized(long nowMs, EnsembleEffects effects) {
         for (Learner learner : learners.all()) {
-            if (!learners.awaitsConfirmedLeader(learner, nowMs)) {
+            if (!learners.awaitsConfirmedLeader(learner, nowMs) && grace.admits(learner, nowMs)) {
                 learners.tryServe(learner, nowMs, effects);
             }
         }
@@ -389,6 +392,7 @@ public final class Leading implements EnsembleRole {
         nextPingMs = nowMs + self.options().pingMs();
         ReportConfirmation latest = ReportConfirmation.NONE;
         if (leadership() != null) {
+            grace.beforeHeartbeat(nowMs, effects);
             ages.beforeHeartbeat(clients, effects);
             latest = new ReportConfirmation(nowMs, clients.expiringSessions());
             confirmation =
@@ -509,6 +513,25 @@ public final class Leading implements EnsembleRole {
         return receivedMs == SessionReports.NEVER
                 ? 0
                 : receivedMs + self.options().agingWithoutQuorumMs() - nowMs;
+    }
+
+    public LeaderGrace grace() {
+        return grace;
+    }
+
+    @Override
+    public boolean grantsGrace() {
+        return grace.isGranted();
+    }
+
+    /**
+     * Returns an upper bound for the time in ms since the learner on that connection last reported its active sessions;
+     * {@link Long#MAX_VALUE} if it is gone or has not reported.
+     */
+    public long reportAgeMs(long connectionId, long nowMs) {
+        Learner learner = learners.of(connectionId);
+        long askedMs = learner == null ? SessionReports.NEVER : learner.pings().followedAtMs();
+        return askedMs == SessionReports.NEVER ? Long.MAX_VALUE : nowMs - askedMs;
     }
 
     public int waitingSyncs() {

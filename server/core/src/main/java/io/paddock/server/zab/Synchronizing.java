@@ -117,7 +117,9 @@ public final class Synchronizing implements EnsembleRole, Joining {
         this.leader = leader;
         this.asVoter = self.voter();
         this.lastHeardMs = nowMs;
-        if (!leader.sessionAges()) {
+        if (leader.sessionAges()) {
+            history.gracePromise().bind();
+        } else {
             history.ages().forget(); // This server will not learn of the activity that this leader accepts.
         }
     }
@@ -450,6 +452,9 @@ public final class Synchronizing implements EnsembleRole, Joining {
         }
         if (!asVoter) {
             return new Observing(self, master, link, epoch, leader, nowMs);
+        }
+        if (!leader.sessionAges()) {
+            history.gracePromise().release(); // An older leader is established, so its quorum has waited.
         }
         return new Following(self, master, link, epoch, leader, toAck, nowMs, effects);
     }

@@ -525,6 +525,7 @@ class LearnerRolesTest {
     }
 
     private void discover() {
+        history.gracePromise().release(); // These leaders are ZooKeeper, and the server has not just started.
         role = new Discovering(Zab.self(1, 3, history), Master.leading(3), 1, false, 0, world);
         role = role.onLinked(LINK, 3, 0, world);
         world.take();

@@ -21,6 +21,11 @@ public final class Attachment {
     private long lastMarker;
     private boolean global;
     private long confirmedMs;
+    /** The end of the latest grace period. */
+    private long graceEndMs = Long.MIN_VALUE;
+    /** When the client will have been silent for a grace period. A report after that time lets the leader ignore that period. */
+    private long silentAtMs = Long.MIN_VALUE;
+
     private boolean revoked;
     private boolean expiring;
 
@@ -94,9 +99,23 @@ public final class Attachment {
         lease.extendTo(responseDeadlineMs());
     }
 
+    /** Starts a grace period of {@code periodMs} at confirmed activity. */
+    public void onGranted(long activeMs, long periodMs) {
+        graceEndMs = Math.max(graceEndMs, activeMs + periodMs);
+        silentAtMs = Math.max(silentAtMs, activeMs + periodMs);
+        lease.extendTo(graceEndMs);
+    }
+
+    /** Records activity that is not confirmed yet. */
+    public void onActive(long activeMs, long periodMs, long nowMs) {
+        if (nowMs < silentAtMs) {
+            silentAtMs = Math.max(silentAtMs, activeMs + periodMs);
+        }
+    }
+
     /**
-     * Returns the last time at which this server may send anything on the connection while it may be cut off from the quorum. A client that
-     * receives nothing after that time disconnects before its session can expire.
+     * Returns the last time at which this server may send anything on the connection while it may be cut off from the quorum, unless a grace
+     * period lasts longer. A client that receives nothing after that time disconnects before its session can expire.
      */
     private long responseDeadlineMs() {
         return confirmedMs + timeoutMs / 3;
@@ -110,7 +129,8 @@ public final class Attachment {
         if (!global) {
             return Long.MAX_VALUE;
         }
-        return expiring ? Long.MIN_VALUE : confirmedMs + 2L * timeoutMs / 3;
+        long withGraceMs = Math.min(graceEndMs + timeoutMs / 3, silentAtMs);
+        return expiring ? Long.MIN_VALUE : Math.max(confirmedMs + 2L * timeoutMs / 3, withGraceMs);
     }
 
     /** Revokes the connection's use of the session. From now on, no write from the connection may reach a leader. */

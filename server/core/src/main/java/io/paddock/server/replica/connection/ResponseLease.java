@@ -4,7 +4,7 @@ package io.paddock.server.replica.connection;
  * Identifies a client connection, and holds the deadline for sending anything on it (guarantee G6). After each frame that a client
  * receives, it assumes for two thirds of its timeout that its session is alive. It may never notice that its connection was closed. So a
  * server that may be cut off from the quorum sends nothing once a third of the timeout has passed since the last client activity that the
- * leader has confirmed.
+ * leader has confirmed. A leader can grant a longer grace period to short sessions.
  *
  * <p>The replica thread writes the deadline, and the connection's event loop reads it. The event loop compares it with its own clock, so a
  * lease also expires while the replica thread is paused. All times are on the clock of {@code StepTime.nowMs}.

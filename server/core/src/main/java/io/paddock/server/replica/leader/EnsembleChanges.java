@@ -37,6 +37,11 @@ record EnsembleChanges(Leading leading, ReplicaListener listener) implements Mem
                     + " are connected and in sync with the leader: start the joining servers and try again";
             throw refusal(ErrorCode.NEW_CONFIG_NO_QUORUM, why);
         }
+        if (!leading.grace().allows(next)) {
+            String why = "a quorum of the new voters " + next.voters()
+                    + " runs ZooKeeper or an older release, and could expire sessions too early: try again in a few seconds";
+            throw refusal(ErrorCode.NEW_CONFIG_NO_QUORUM, why);
+        }
         return EnsembleText.write(next).getBytes(StandardCharsets.UTF_8);
     }
 

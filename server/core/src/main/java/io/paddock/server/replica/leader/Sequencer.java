@@ -291,7 +291,7 @@ public final class Sequencer {
     private void expirePortion() {
         long bytesEnd = proposedBytes + PORTION_BYTES;
         int ended = 0;
-        for (long id : sessions.expired(clock.nowMs(), PORTION_SESSIONS)) {
+        for (long id : dueSessions()) {
             if (!leading.accepts() || leading.isCutOff()) {
                 return; // A manual clock runs even while the leader is cut off.
             }
@@ -304,6 +304,15 @@ public final class Sequencer {
                 return;
             }
         }
+    }
+
+    /** With a manual clock, servers use no grace periods, because reports travel in real time. */
+    private List<Long> dueSessions() {
+        if (leading.leadership() == null || time.isManual()) {
+            return sessions.expired(clock.nowMs(), PORTION_SESSIONS);
+        }
+        return sessions.expiredAfterGrace(
+                clock.nowMs(), PORTION_SESSIONS, link -> leading.reportAgeMs(link, time.memberMs()));
     }
 
     void onClosed(long sessionId) {

@@ -13,6 +13,7 @@ import io.paddock.server.replica.requests.Attachments;
 import io.paddock.server.replica.requests.PendingRequest;
 import io.paddock.server.replica.requests.PendingRequests;
 import io.paddock.server.replica.requests.Serving;
+import io.paddock.server.replica.sessions.SessionTable;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.leader.SyncRounds;
@@ -148,7 +149,11 @@ public final class ServingAsLeader implements Serving {
 
     @Override
     public void touched(long id, long heardMs) {
-        sequencer.sessions().touch(id, sequencer.clock().fromStepTime(heardMs));
+        touched(id, heardMs, SessionTable.HERE);
+    }
+
+    private void touched(long id, long heardMs, long reporter) {
+        sequencer.sessions().touch(id, sequencer.clock().fromStepTime(heardMs), reporter);
     }
 
     @Override
@@ -225,7 +230,7 @@ public final class ServingAsLeader implements Serving {
     public void onRequested(long link, QuorumPacket packet) {
         if (packet.type() == PacketType.PING) {
             // A stopping leader still confirms these reports, so its successor must learn of them.
-            Touch.readAll(packet.data()).forEach(touch -> touched(touch.sessionId(), time.nowMs()));
+            Touch.readAll(packet.data()).forEach(touch -> touched(touch.sessionId(), time.nowMs(), link));
             return;
         } else if (stopping) {
             return;
@@ -255,7 +260,7 @@ public final class ServingAsLeader implements Serving {
 
     private void onRevalidation(long link, QuorumPacket packet) {
         Revalidation.Question question = Revalidation.Question.read(packet.data());
-        touched(question.sessionId(), time.nowMs()); // The rest may be held.
+        touched(question.sessionId(), time.nowMs(), link); // The rest may be held.
         submit(Kind.RECONNECT, link, question.sessionId(), packet, () -> {
             boolean valid = sequencer
                     .sessions()

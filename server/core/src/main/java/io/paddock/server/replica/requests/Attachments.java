@@ -10,12 +10,14 @@ import io.paddock.server.replica.connection.SessionMarker;
 import io.paddock.server.replica.connection.SessionOpened;
 import io.paddock.server.replica.context.StepTime;
 import io.paddock.server.replica.stream.AppliedStream;
+import io.paddock.server.zab.ages.Grace;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Tracks which connection of this server may use each session, and for how long that session is safe from expiry. The writes of a closed
@@ -200,6 +202,7 @@ public final class Attachments {
     public void onActive(long sessionId, long activeMs) {
         Attachment attachment = of(sessionId);
         if (attachment != null && attachment.isGlobal() && !attachment.isRevoked()) {
+            attachment.onActive(activeMs, Grace.periodMs(attachment.timeoutMs()), time.nowMs());
             unconfirmed.add(new Activity(attachment, activeMs, time.memberMs()));
         }
     }
@@ -211,10 +214,13 @@ public final class Attachments {
         }
     }
 
-    public void confirmBefore(long ms) {
+    public void confirmBefore(long ms, Predicate<Attachment> getsGrace) {
         while (!unconfirmed.isEmpty() && unconfirmed.peek().reportedMs < ms) {
             Activity activity = unconfirmed.remove();
             activity.attachment.onConfirmed(activity.activeMs);
+            if (getsGrace.test(activity.attachment)) {
+                activity.attachment.onGranted(activity.activeMs, Grace.periodMs(activity.attachment.timeoutMs()));
+            }
         }
     }
 

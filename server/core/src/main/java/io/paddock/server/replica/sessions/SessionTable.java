@@ -2,6 +2,7 @@ package io.paddock.server.replica.sessions;
 
 import io.paddock.server.replica.connection.SessionOwner;
 import io.paddock.server.zab.ages.ActivityTimes;
+import io.paddock.server.zab.ages.Grace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,9 +17,17 @@ import java.util.function.LongUnaryOperator;
  * tick after it was last heard. A leader change can add a third of the timeout, and leave a deadline between two ticks.
  * Times are those of a {@link SessionClock}.
  *
+ * <p>A session's <em>reporter</em> is the server that reported its last activity, identified by its connection to this leader. A short
+ * session outlives its bucket while any server may have used its {@link Grace} period.
+ *
  * <p>Owned by the replica thread.
  */
 public final class SessionTable {
+
+    /** The reporter of this server's own clients. */
+    public static final long HERE = -1;
+
+    private static final long NO_REPORTER = -2;
 
     private static final class Session {
         private final long id;
@@ -27,6 +36,10 @@ public final class SessionTable {
         private long bucketMs;
         /** When it was last heard or added. */
         private long activeMs;
+
+        private long reporter = NO_REPORTER;
+        /** The last activity that an earlier reporter or an earlier leader may have seen confirmed. */
+        private long earlierActiveMs = Long.MIN_VALUE;
 
         // The ring of its bucket, in the order of coming; null while it is in none.
         private Session next;
@@ -77,6 +90,11 @@ public final class SessionTable {
         remove(id);
         Session session = new Session(id, timeoutMs);
         session.owner = owner;
+        if (owner == null) {
+            session.earlierActiveMs = nowMs;
+        } else {
+            session.reporter = reporterOf(owner);
+        }
         sessions.put(id, session);
         onActive(session, nowMs);
         move(session, nowMs);
@@ -135,6 +153,7 @@ public final class SessionTable {
         Session session = sessions.get(id);
         session.timeoutMs = timeoutMs;
         session.owner = owner;
+        setReporter(session, reporterOf(owner));
         onActive(session, Math.max(session.activeMs, nowMs));
         move(session, nowMs);
         return true;
@@ -142,14 +161,31 @@ public final class SessionTable {
 
     /** The session was heard at that time. */
     public void touch(long id, long heardMs) {
+        touch(id, heardMs, HERE);
+    }
+
+    public void touch(long id, long heardMs, long reporter) {
         Session session = sessions.get(id);
         if (session == null) {
             return;
         }
+        setReporter(session, reporter);
         onActive(session, Math.max(session.activeMs, heardMs));
         if (!session.closing && bucketOf(heardMs + session.timeoutMs) > session.bucketMs) {
             move(session, heardMs);
         }
+    }
+
+    private static long reporterOf(SessionOwner owner) {
+        return owner instanceof SessionOwner.AtLearner learner ? learner.link() : HERE;
+    }
+
+    /** The new reporter may speak of a connection that the client has left, so the client may still be at the earlier one. */
+    private static void setReporter(Session session, long reporter) {
+        if (session.reporter != reporter && session.reporter != NO_REPORTER) {
+            session.earlierActiveMs = session.activeMs;
+        }
+        session.reporter = reporter;
     }
 
     /** The next leader knows only the logged timeout. A client that got a longer one on a reconnect pings less often, so its count starts later. */
@@ -191,6 +227,40 @@ public final class SessionTable {
         return ids;
     }
 
+    /**
+     * As {@link #expired}, but postpones the sessions whose clients may still trust them because of a grace period.
+     *
+     * @param reportAgeMs returns the time since the learner on a connection last reported, or {@link Long#MAX_VALUE}
+     */
+    public List<Long> expiredAfterGrace(long nowMs, int max, LongUnaryOperator reportAgeMs) {
+        List<Long> ids = new ArrayList<>();
+        List<Session> postponed = new ArrayList<>();
+        for (Session first : buckets.headMap(nowMs, true).values()) {
+            for (Session at = first; at != null && ids.size() < max; at = at.next == first ? null : at.next) {
+                if (nowMs < trustedUntilMs(at, nowMs, reportAgeMs)) {
+                    postponed.add(at);
+                } else {
+                    ids.add(at.id);
+                }
+            }
+        }
+        // The missing report may come with any heartbeat.
+        long retryMs = nowMs + Math.max(1, tickMs / 8);
+        postponed.forEach(session -> moveTo(session, Math.min(retryMs, trustedUntilMs(session, nowMs, reportAgeMs))));
+        return ids;
+    }
+
+    /** A reporter that has not named the session by the end of its grace period has had no request to respond to in that period. */
+    private static long trustedUntilMs(Session session, long nowMs, LongUnaryOperator reportAgeMs) {
+        long lastActiveMs = session.earlierActiveMs;
+        if (session.reporter != HERE && session.reporter != NO_REPORTER) {
+            long sinceGraceEndMs = nowMs - session.activeMs - Grace.periodMs(session.timeoutMs);
+            lastActiveMs =
+                    reportAgeMs.applyAsLong(session.reporter) <= sinceGraceEndMs ? lastActiveMs : session.activeMs;
+        }
+        return lastActiveMs + session.timeoutMs + Grace.extraMs(session.timeoutMs);
+    }
+
     private static List<Long> addIds(Session first, List<Long> ids, int max) {
         for (Session at = first; at != null && ids.size() < max; at = at.next == first ? null : at.next) {
             ids.add(at.id);
@@ -201,7 +271,9 @@ public final class SessionTable {
     /** For a new leader: sets each deadline by the session's last activity under any leader. */
     public void inherit(LongUnaryOperator lastActiveMs) {
         for (Session session : sessions.values()) {
-            awaitReturn(session, lastActiveMs.applyAsLong(session.id), session.activeMs);
+            long activeMs = lastActiveMs.applyAsLong(session.id);
+            session.earlierActiveMs = Math.min(session.earlierActiveMs, activeMs);
+            awaitReturn(session, activeMs, session.activeMs);
         }
     }
 

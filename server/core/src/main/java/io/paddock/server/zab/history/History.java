@@ -2,6 +2,7 @@ package io.paddock.server.zab.history;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.space.SpaceOptions;
+import io.paddock.server.zab.ages.GracePromise;
 import io.paddock.server.zab.ages.SessionAges;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.Leadership;
@@ -46,6 +47,7 @@ public final class History {
 
     private final DiskLag lag = new DiskLag();
     private final SessionAges ages = new SessionAges();
+    private final GracePromise gracePromise = new GracePromise();
 
     /** The newest epoch that this peer has promised to serve. On disk. Never goes back. */
     private long acceptedEpoch;
@@ -106,6 +108,9 @@ public final class History {
         this.durable = end;
         this.committed = end;
         this.recent = recent;
+        if (currentEpoch > 0) {
+            gracePromise.bind();
+        }
     }
 
     /** Of a voter with an empty directory: it may be new, or have lost what it had. Nothing of it counts before that is known. */
@@ -243,6 +248,10 @@ public final class History {
 
     public SessionAges ages() {
         return ages;
+    }
+
+    public GracePromise gracePromise() {
+        return gracePromise;
     }
 
     public RecentTxns recent() {

@@ -35,7 +35,7 @@ public final class Learner {
     /** See {@link LearnerInfo#applied}. */
     private long applied = LearnerInfo.UNTOLD;
 
-    private boolean keepsAges;
+    private boolean announcesGrace;
     private boolean unverifiedTree;
     /** The ensemble's capacity as it was last sent; null before the first. */
     private Capacity announced;
@@ -73,6 +73,7 @@ public final class Learner {
 
     private final SessionReports reports = new SessionReports();
     private final LeaderAges.Exchange ages = new LeaderAges.Exchange();
+    private final LeaderGrace.Exchange grace = new LeaderGrace.Exchange();
 
     /** What the last of its syncs waits for. */
     private long syncBarrier;
@@ -89,7 +90,7 @@ public final class Learner {
         ours = info.ours();
         applied = info.applied();
 
-        keepsAges = follows && info.keepsAges();
+        announcesGrace = info.keepsAges();
         unverifiedTree = info.unverifiedTree();
         logParts = new LogParts(info.logPartBytes());
         follower = follows;
@@ -278,7 +279,16 @@ public final class Learner {
 
     /** Whether it is a follower that takes and reports the ages of sessions. */
     boolean keepsAges() {
-        return keepsAges;
+        return follower && announcesGrace;
+    }
+
+    /** False for ZooKeeper, release 1.3.0, and a server that keeps no connections. */
+    boolean announcesGrace() {
+        return announcesGrace;
+    }
+
+    LeaderGrace.Exchange grace() {
+        return grace;
     }
 
     LeaderAges.Exchange ages() {

@@ -50,7 +50,7 @@ public final class Pings {
     }
 
     /** Returns the latest time at which the learner is known to have followed this leader. */
-    long followedAtMs() {
+    public long followedAtMs() {
         return followedAtMs;
     }
 

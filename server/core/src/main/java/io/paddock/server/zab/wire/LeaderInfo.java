@@ -21,7 +21,7 @@ import io.paddock.common.wire.WireOutput;
  * @param leadership null if the leader writes no session markers
  * @param extensions both flags in {@value #EXTENSIONS}: the leader understands the writes of ClickHouse Keeper's extensions, and {@code raiseVersions}
  * @param recovery the fingerprint of the recovery that the leader's data descends from; 0 if there is none, or the leader does not say
- * @param sessionAges the flag {@value #SESSION_AGES}: the leader sends the ages of sessions to this learner
+ * @param sessionAges the flag {@value #SESSION_AGES}: the leader sends the ages of sessions to this learner, and respects grace periods
  * @param probes the flag {@value #PROBES}: the leader responds to {@link PacketType#PROBE}
  */
 public record LeaderInfo(
@@ -29,7 +29,9 @@ public record LeaderInfo(
 
     private static final int OURS = 0x5041_4431;
     private static final int EXTENSIONS = 1 | 2;
-    private static final int SESSION_AGES = 4;
+    /** Release 1.3.0 used the flag 4. It must get no ages, because it would expire a session during its grace period. */
+    private static final int SESSION_AGES = 8;
+
     private static final int PROBES = 32;
 
     /** A leader that sends no session ages, and takes no probes. */

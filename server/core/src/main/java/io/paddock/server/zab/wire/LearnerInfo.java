@@ -14,7 +14,7 @@ import io.paddock.server.space.Capacity;
  * @param capacity null for ZooKeeper
  * @param unverifiedTree the flag {@value #UNVERIFIED}: no digest has compared the learner's tree with the others
  * @param logPartBytes the heap that one of the {@code LogParts} may take on the learner; 0 if it takes no parts
- * @param keepsAges the flag {@value #AGES}: the learner takes {@link PacketType#SESSION_AGES}
+ * @param keepsAges the flag {@value #AGES}: the learner takes {@link PacketType#SESSION_AGES} and {@link PacketType#GRACE}
  */
 public record LearnerInfo(
         long sid,
@@ -36,7 +36,9 @@ public record LearnerInfo(
     private static final int REQUIRED = 1 | 4 | 8;
 
     private static final int UNVERIFIED = 2;
-    private static final int AGES = 16;
+    /** Release 1.3.0 used the flag 16, and knows no grace periods. */
+    private static final int AGES = 64;
+
     private static final int BYTES = 52 + Capacity.BYTES;
 
     /** A ZooKeeper learner. */

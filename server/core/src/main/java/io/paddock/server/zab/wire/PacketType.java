@@ -46,6 +46,8 @@ public enum PacketType {
     TRANSFER(110),
     /** Only between a leader and a follower that asks for it: how long sessions have been silent ({@code AgeMessage}). */
     SESSION_AGES(115),
+    /** Only to a learner that asks for it: whether the leader grants grace periods ({@link GraceState}). */
+    GRACE(116),
     /** Only to a leader that offers it: the leader returns the packet once it has proposed the learner's earlier writes ({@code LinkWindow}). */
     PROBE(118),
     /** Only between Paddock servers: what a learner, or the ensemble, can store ({@link CapacityPacket}). */

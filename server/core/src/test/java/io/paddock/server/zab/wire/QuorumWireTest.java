@@ -160,6 +160,31 @@ class QuorumWireTest {
     }
 
     @Test
+    void theFlagsOfRelease130DoNotAnnounceGracePeriods() {
+        ByteBuffer learner = ByteBuffer.wrap(WITH_CAPACITY.toBytes());
+        assertThat(LearnerInfo.read(learner.putInt(32, 13 | 16).array()).keepsAges())
+                .isFalse();
+        assertThat(LearnerInfo.read(learner.putInt(32, 13 | 64).array()).keepsAges())
+                .isTrue();
+
+        ByteBuffer leader = ByteBuffer.wrap(new LeaderInfo(true, null, true, 0).toBytes());
+        assertThat(LeaderInfo.read(leader.putInt(8, 3 | 4).array()).sessionAges())
+                .isFalse();
+        assertThat(LeaderInfo.read(leader.putInt(8, 3 | 8).array()).sessionAges())
+                .isTrue();
+    }
+
+    @Test
+    void theZxidOfAGracePacketIsItsState() {
+        assertThat(Arrays.stream(GraceState.values())
+                        .map(state -> state.toPacket().zxid()))
+                .containsExactly(0L, 1L, 2L);
+        assertThat(GraceState.GRANTED.toPacket().code()).isEqualTo(116);
+        assertThatThrownBy(() -> GraceState.read(QuorumPacket.of(PacketType.GRACE, 3)))
+                .isInstanceOf(ProtocolViolation.class);
+    }
+
+    @Test
     void theSizeOfALogPartFollowsTheCapacity() {
         LearnerInfo info =
                 new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 3, 4, WITH_CAPACITY.capacity(), false, 6, false);

@@ -1,0 +1,340 @@
+package io.paddock.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.Reconfig;
+import io.paddock.server.zab.peer.ZabOptions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The grace period lets short sessions outlast a stall, and no leader expires a session that its client still trusts (decision 0051). A server
+ * that keeps no connections stands for ZooKeeper and release 1.3.0.
+ */
+class GraceScenarioTest {
+
+    /** The timeout whose grace period adds the most. */
+    private static final int TIMEOUT_MS = 5_000;
+
+    private static final int IDLE_TIMEOUT_MS = 6_000;
+
+    private Stage stage;
+    private ClientStage clients;
+
+    // The gain.
+
+    @Test
+    void idleClientsOfThreeVotersOutlastAStall() {
+        start(3, 1, Variant.USUAL);
+        requireIdleClientsOutlastAStall(1, 2, 3, 4);
+    }
+
+    @Test
+    void idleClientsOfFiveVotersOutlastAStall() {
+        start(5, 0, Variant.USUAL);
+        requireIdleClientsOutlastAStall(1, 2, 3, 4, 5);
+    }
+
+    @Test
+    void theGracePeriodStaysWhileAVoterIsDown() {
+        start(3, 0, Variant.USUAL);
+        stage.pass(1_000);
+        stage.peer(1).kill("test");
+        requireIdleClientsOutlastAStall(2, 3);
+    }
+
+    @Test
+    void theGracePeriodReturnsAfterAnUpgrade() {
+        start(3, 0, Variant.USUAL);
+        rollBack(2);
+        stage.leaderOf(1, 2, 3);
+        upgrade(2);
+        stage.leaderOf(1, 2, 3);
+        requireIdleClientsOutlastAStall(1, 2, 3);
+    }
+
+    // The price.
+
+    @Test
+    void aDeadClientOfAWorkingServerGetsNoGracePeriod() {
+        start(3, 0, Variant.USUAL);
+        for (long sid = 1; sid <= 3; sid++) {
+            ClientSession client = busyClientAt(sid);
+            client.disconnect();
+            stage.pass(TIMEOUT_MS + 2_900);
+            if (!isExpired(client)) {
+                throw new Broken("L11", client + " has outlived its timeout and a tick");
+            }
+        }
+    }
+
+    @Test
+    void theLeaderWaitsForTheGracePeriodOfAServerThatItCannotHear() {
+        start(3, 0, Variant.USUAL);
+        ClientSession client = busyClientAt(1);
+        clients.network().cut(1, 3);
+        requireNoTrustAtExpiry(client);
+    }
+
+    @Test
+    void aSuccessorWaitsForTheGracePeriod() {
+        start(3, 0, Variant.USUAL);
+        ClientSession client = busyClientAt(3);
+        stage.isolate(3);
+        requireNoTrustAtExpiry(client);
+    }
+
+    @Test
+    void aLateReportOfAnotherServerDoesNotEndTheGracePeriod() {
+        start(3, 0, Variant.USUAL);
+        ClientSession client = busyClientAt(1);
+        stage.isolate(1);
+        stage.pass(50);
+        SimPeer other = stage.peer(2);
+        other.deliver(() -> other.process().touch(client.id()));
+        requireNoTrustAtExpiry(client);
+    }
+
+    /** The leader hears the master, which says nothing about the observer. */
+    @Test
+    void anObserverBehindAMasterGetsNoGracePeriod() {
+        start(3, 1, Variant.OBSERVER_MASTERS);
+        ClientSession client = busyClientAt(4);
+        stage.isolate(4);
+        requireNoTrustAtExpiry(client);
+    }
+
+    /** The leader may have had a report without the session, and then does not wait. */
+    @Test
+    void aClientThatIsSilentForItsGracePeriodIsNotHeld() {
+        start(3, 0, Variant.USUAL);
+        ClientSession client = clients.connect(1, TIMEOUT_MS);
+        stage.pass(1_000);
+        client.send(new Ping());
+        stage.pass(TIMEOUT_MS - 1_000);
+        clients.cutOff(1);
+        stage.pass(1_200);
+        if (client.isEstablished()) {
+            throw new Broken("G4", client + " is held although its timeout has passed in silence");
+        }
+    }
+
+    /** A successor would wait only for the grace period of the logged timeout. After the pause, the event loop runs before the replica. */
+    @Test
+    void aClientWithALongerTimeoutThanTheLoggedOneGetsNoGracePeriod() {
+        start(3, 0, Variant.USUAL);
+        ClientSession first = clients.connect(2, TIMEOUT_MS - 1_000);
+        first.disconnect();
+        ClientSession client = clients.twinOf(first, TIMEOUT_MS);
+        clients.reconnect(client, 1);
+        clients.pinging(client);
+        stage.pass(2_000);
+        long cutOffMs = stage.nowMs();
+        stage.peer(1).pause(TIMEOUT_MS / 2);
+        stage.isolate(1);
+        stage.pass(TIMEOUT_MS);
+        if (client.trust().trustedUntilMs() > cutOffMs + TIMEOUT_MS) {
+            throw new Broken("G6", client + " got a response after a third of its timeout");
+        }
+    }
+
+    // Older servers.
+
+    @Test
+    void aVoterWaitsBeforeItFollowsARolledBackLeader() {
+        start(3, 0, Variant.USUAL);
+        ClientSession client = busyClientAt(3);
+        stage.isolate(3);
+        rollBack(2);
+        requireNoTrustAtExpiry(client);
+    }
+
+    @Test
+    void aRestartedVoterWaitsBeforeItFollowsARolledBackLeader() {
+        start(3, 0, Variant.USUAL);
+        ClientSession client = busyClientAt(3);
+        stage.isolate(3);
+        upgrade(1);
+        rollBack(2);
+        requireNoTrustAtExpiry(client);
+    }
+
+    @Test
+    void aVoterThatNeverFollowedPreventsTheGracePeriod() {
+        stage = Stage.of(Members.majority(3, 0), 0, Variant.USUAL, ServerOptions.SHIPPED.zab());
+        clients = new ClientStage(stage);
+        rollBack(1);
+        stage.leaderOf(1, 2, 3);
+        stage.isolate(1);
+        upgrade(3);
+        stage.leaderOf(2, 3);
+        ClientSession client = busyClientAt(3);
+        stage.mend();
+        stage.isolate(3);
+        rollBack(2);
+        requireNoTrustAtExpiry(client);
+    }
+
+    @Test
+    void votersStayBoundUntilTheGracePeriodsAreOver() {
+        start(3, 1, Variant.USUAL);
+        ClientSession client = busyClientAt(4);
+        stage.isolate(4);
+        rollBack(2);
+        stage.pass(700);
+        stage.peer(3).kill("test");
+        requireNoTrustAtExpiry(client);
+    }
+
+    @Test
+    void aFailoverToAnOlderServerDoesNotWaitInAMixedEnsemble() {
+        start(3, 0, Variant.USUAL);
+        stage.pass(1_000);
+        rollBack(2);
+        stage.leaderOf(1, 2, 3);
+        stage.pass(1_000);
+        stage.peer(3).kill("test");
+        stage.pass(1_500);
+        if (!stage.peer(2).leads()) {
+            throw new Broken("L1", "server 1 waits although no grace period is left");
+        }
+    }
+
+    /** Server 1 is released because of the joining server 4, and is cut off before that server leaves. */
+    @Test
+    void aReleasedVoterMustBeBoundAgainBeforeTheNextGrant() {
+        startWithShortTick(3, 0, 1);
+        stage.pass(1_000);
+        rollBack(4);
+        stage.pass(5_000);
+        stage.isolate(1);
+        stage.peer(4).kill("test");
+        ClientSession client = busyClientAt(3);
+        clients.network().breakLinksOf(1);
+        stage.mend();
+        stage.isolate(3);
+        rollBack(2);
+        requireNoTrustAtExpiry(client);
+    }
+
+    @Test
+    void aRollingRollbackOutlastsTheGracePeriods() {
+        start(3, 1, Variant.USUAL);
+        ClientSession client = busyClientAt(4);
+        stage.isolate(4);
+        rollBack(2);
+        stage.await("server 2 serves", stage.peer(2)::serves);
+        rollBack(3);
+        requireNoTrustAtExpiry(client);
+    }
+
+    /** The new leader has granted nothing itself, so the older server serves at once. */
+    @Test
+    void aReconfigurationWaitsBeforeOlderServersBecomeAQuorum() {
+        startWithShortTick(3, 1, 1);
+        ClientSession client = busyClientAt(4);
+        ClientSession operator = clients.newClient(30_000, ClientSession.SUPER);
+        clients.reconnect(operator, 2);
+        stage.isolate(4);
+        clients.replaceLeader(1, 2);
+        rollBack(3);
+        stage.leaderOf(1, 2, 3);
+        for (int attempt = 0; attempt < 25 && operator.isEstablished(); attempt++) {
+            operator.send(new Reconfig(null, "1,2", null, -1));
+            stage.pass(200);
+        }
+        assertThat(stage.leaderOf(3).sid()).isEqualTo(3);
+        requireNoTrustAtExpiry(client);
+    }
+
+    @Test
+    void aVoterThatCanLeadAloneGrantsNoGracePeriod() {
+        startWithShortTick(1, 1, 0);
+        ClientSession client = busyClientAt(2);
+        stage.isolate(2);
+        rollBack(1);
+        requireNoTrustAtExpiry(client);
+    }
+
+    private void start(int voters, int observers, Variant variant) {
+        stage = Stage.of(Members.majority(voters, observers), 0, variant, ServerOptions.SHIPPED.zab());
+        clients = new ClientStage(stage);
+    }
+
+    /** The tick then adds little to an expiry. */
+    private void startWithShortTick(int voters, int observers, int joiners) {
+        stage = Stage.of(Members.majority(voters, observers), joiners, Variant.USUAL, ZabOptions.of(200, 50, 50));
+        clients = new ClientStage(stage);
+    }
+
+    private void rollBack(long sid) {
+        restart(sid, 1);
+    }
+
+    private void upgrade(long sid) {
+        restart(sid, 0);
+    }
+
+    private void restart(long sid, double chanceOfOlder) {
+        stage.peer(sid).kill("another release");
+        stage.peer(sid).closesConnections(chanceOfOlder);
+        stage.boot(sid);
+    }
+
+    private ClientSession busyClientAt(long sid) {
+        ClientSession client = clients.pinging(clients.connect(sid, TIMEOUT_MS));
+        stage.pass(2_000);
+        return client;
+    }
+
+    /** A network drop of 2 s stalls TCP for about this long. It begins at a different point between two pings of each client. */
+    private void requireIdleClientsOutlastAStall(long... sids) {
+        List<ClientSession> idle = new ArrayList<>();
+        for (int round = 0; round < 20; round++) {
+            for (long sid : sids) {
+                idle.add(pingingRarely(clients.connect(sid, IDLE_TIMEOUT_MS)));
+            }
+            stage.pass(100);
+        }
+        stage.pass(IDLE_TIMEOUT_MS);
+        for (long sid : sids) {
+            stage.isolate(sid);
+        }
+        for (int ms = 0; ms < 2 * IDLE_TIMEOUT_MS; ms += 20) {
+            if (ms == 3_700) {
+                stage.mend();
+            }
+            stage.pass(20);
+            for (ClientSession client : idle) {
+                if (!client.isEstablished() || client.trust().trustedUntilMs() <= stage.nowMs()) {
+                    throw new Broken("C11", client + " loses its connection " + ms + " ms after the stall began");
+                }
+            }
+        }
+    }
+
+    private ClientSession pingingRarely(ClientSession client) {
+        clients.world().agenda().after(IDLE_TIMEOUT_MS / 3, () -> {
+            if (client.isEstablished()) {
+                client.send(new Ping());
+                pingingRarely(client);
+            }
+        });
+        return client;
+    }
+
+    private boolean isExpired(ClientSession client) {
+        return stage.simulation().peers().values().stream()
+                .anyMatch(peer -> peer.leads() && !peer.tree().sessions().containsKey(client.id()));
+    }
+
+    private void requireNoTrustAtExpiry(ClientSession client) {
+        stage.await("the session expires", () -> isExpired(client));
+        long excessMs = client.trust().trustedUntilMs() - stage.nowMs();
+        if (excessMs > 0) {
+            throw new Broken("G6", client + " trusts its expired session for " + excessMs + " ms");
+        }
+    }
+}
