@@ -99,6 +99,7 @@ final class QueueTaker {
         this.queue = queue;
         this.client = client;
         this.taken = new RecipeFuture<>(client);
+        taken.whenComplete((item, failure) -> cleanUp());
     }
 
     static CompletableFuture<Queue.Item> take(Queue queue, Client client, Runnable onIdle) {
@@ -142,7 +143,6 @@ final class QueueTaker {
     }
 
     private void start() {
-        taken.whenComplete((item, failure) -> cleanUp());
         String oldest = queue.likelyNext(null);
         if (oldest != null) {
             then(readIfFree(oldest), item -> {
@@ -160,7 +160,12 @@ final class QueueTaker {
     }
 
     private void startAfter(Queue.Item previous) {
-        then(previous.remove(), done -> start());
+        CompletableFuture<Void> removed = previous.remove();
+        if (queue.isContended() && !taken.isDone()) {
+            createTicket(removed);
+        } else {
+            then(removed, done -> start());
+        }
     }
 
     /** Like {@link QueueBacklog#readIfFree}, but uses the read that followed the previous claim if possible. */
@@ -232,22 +237,24 @@ final class QueueTaker {
     }
 
     private void readQueue(Trigger trigger) {
-        then(read(queue.backlog()::read), view -> {
-            Created own = ticket;
-            int rank = own == null ? -1 : view.tickets().indexOf(own.name());
-            boolean noOtherTickets = view.tickets().size() == (rank < 0 ? 0 : 1);
-            queue.noteListing(!view.claims().isEmpty(), !noOtherTickets);
-            if (rank >= 0) {
-                choose(view.free(), view.tickets(), rank, trigger);
-                return;
-            }
-            ticket = null;
-            if (noOtherTickets && !view.free().isEmpty()) {
-                fetch(view.free().get(0));
-            } else {
-                createTicket();
-            }
-        });
+        then(read(queue.backlog()::read), view -> onRead(view, trigger));
+    }
+
+    private void onRead(QueueBacklog.View view, Trigger trigger) {
+        Created own = ticket;
+        int rank = own == null ? -1 : view.tickets().indexOf(own.name());
+        boolean noOtherTickets = view.tickets().size() == (rank < 0 ? 0 : 1);
+        queue.noteListing(!view.claims().isEmpty(), !noOtherTickets);
+        if (rank >= 0) {
+            choose(view.free(), view.tickets(), rank, trigger);
+            return;
+        }
+        ticket = null;
+        if (noOtherTickets && !view.free().isEmpty()) {
+            fetch(view.free().get(0));
+        } else {
+            createTicket();
+        }
     }
 
     private void choose(List<String> free, List<String> sortedTickets, int rank, Trigger trigger) {
@@ -267,23 +274,38 @@ final class QueueTaker {
     }
 
     private void createTicket() {
-        Znodes.createMarked(
-                        client,
-                        NewNode.ephemeral(Znodes.join(queue.takers(), TICKET_LABEL))
-                                .sequential())
-                .whenComplete((created, failure) -> {
-                    if (failure != null) {
-                        fail(failure);
-                        return;
-                    }
-                    ticket = created;
-                    session = session == 0 ? created.stat().ephemeralOwner() : session;
-                    if (taken.isDone()) {
-                        cleanUp();
-                    } else {
-                        readQueue(Trigger.OWN_STEP);
-                    }
-                });
+        createTicket(CompletableFuture.completedFuture(null));
+    }
+
+    /**
+     * Creates the ticket and reads the queue in one round trip. If the create has to be repeated, the read lacks the ticket and is repeated too.
+     *
+     * @param earlier a step in flight that must succeed before the taker continues
+     */
+    private void createTicket(CompletableFuture<Void> earlier) {
+        CompletableFuture<Created> creation = Znodes.createMarked(
+                client,
+                NewNode.ephemeral(Znodes.join(queue.takers(), TICKET_LABEL)).sequential());
+        CompletableFuture<QueueBacklog.View> early = queue.backlog().read().exceptionally(failure -> null);
+        creation.whenComplete((created, failure) -> {
+            if (failure != null) {
+                then(earlier, done -> fail(failure));
+                return;
+            }
+            ticket = created;
+            session = session == 0 ? created.stat().ephemeralOwner() : session;
+            if (taken.isDone()) {
+                cleanUp();
+                return;
+            }
+            then(earlier.thenCompose(done -> early), view -> {
+                if (view != null && view.tickets().contains(created.name())) {
+                    onRead(view, Trigger.OWN_STEP);
+                } else {
+                    readQueue(Trigger.OWN_STEP);
+                }
+            });
+        });
     }
 
     private void watchItems() {

@@ -5,7 +5,9 @@ import static io.paddock.client.recipes.LostAnswersTest.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
+import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.recipes.FakeClient.Fate;
 import java.util.List;
@@ -89,6 +91,33 @@ class QueueDoneAndTakeTest {
         get(rival.take());
         assertThatThrownBy(() -> get(first.doneAndTake())).hasCauseInstanceOf(RefusedException.class);
         assertItemsAndClaims(3, 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ANSWERED", "LOST_BEFORE", "LOST_AFTER"})
+    void besideAnotherTakerTheItemIsDoneBeforeTheNextIsClaimed(Fate fate) throws Exception {
+        Queue.Item second = takeBesideAnotherTicket();
+        client.planNext("commit", fate);
+        assertThat(get(second.doneAndTake()).data()).asString().isEqualTo("c");
+        assertItemsAndClaims(1, 1);
+        assertThat(service.names("/queue/takers")).hasSize(1);
+    }
+
+    @Test
+    void besideAnotherTakerAFailedDoneLeavesNoTicketAndNoNewClaim() throws Exception {
+        Queue.Item second = takeBesideAnotherTicket();
+        client.planNext("commit", Fate.THROTTLED);
+        assertThatThrownBy(() -> get(second.doneAndTake())).hasCauseInstanceOf(DidNotHappenException.class);
+        assertItemsAndClaims(2, 1);
+        assertThat(service.names("/queue/takers")).hasSize(1);
+    }
+
+    /** Returns b. A new {@link Queue} has no earlier read, so it sees the ticket. */
+    private Queue.Item takeBesideAnotherTicket() throws Exception {
+        get(first.done());
+        get(client.client().create(NewNode.persistent("/queue/takers")));
+        get(client.client().create(NewNode.ephemeral("/queue/takers/taker-").sequential()));
+        return get(new Queue(client.client(), "/queue").take());
     }
 
     @Test
