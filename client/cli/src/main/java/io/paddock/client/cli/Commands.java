@@ -16,6 +16,8 @@ import io.paddock.client.cli.nodes.LsCommand;
 import io.paddock.client.cli.nodes.SetCommand;
 import io.paddock.client.cli.nodes.StatCommand;
 import io.paddock.client.cli.nodes.SyncCommand;
+import io.paddock.client.cli.plan.CopyCommand;
+import io.paddock.client.cli.plan.DiffCommand;
 import io.paddock.client.cli.plan.ImportCommand;
 import io.paddock.client.cli.quota.DelQuotaCommand;
 import io.paddock.client.cli.quota.ListQuotaCommand;
@@ -52,6 +54,9 @@ final class Commands {
                 .add(new FindCommand())
                 .add(new ExportCommand())
                 .add(new ImportCommand())
+                .add(new DiffCommand())
+                .add(CopyCommand.cp())
+                .add(CopyCommand.mv())
                 .add(new WatchCommand())
                 .add(new GetAclCommand())
                 .add(new SetAclCommand())

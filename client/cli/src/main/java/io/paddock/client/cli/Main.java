@@ -171,7 +171,7 @@ public final class Main {
             connection.expectOneCommand();
         }
         if (!connect(connection, wantsJson() ? output.as(Format.JSON) : output)) {
-            return 1;
+            return shell.failureCode(options.command());
         }
         if (options.command().isEmpty()) {
             welcome(output);
@@ -183,8 +183,10 @@ public final class Main {
         }
         connection.leave();
         output.flush();
-        if (shell.exitCode() == 0 && output.isBroken() && OutputTarget.standardOutputIsStored()) {
-            return refuse(output, "Cannot write standard output, so the output is incomplete. Check the disk.", 1);
+        int failureCode = shell.failureCode(options.command());
+        if (shell.exitCode() < failureCode && output.isBroken() && OutputTarget.standardOutputIsStored()) {
+            return refuse(
+                    output, "Cannot write standard output, so the output is incomplete. Check the disk.", failureCode);
         }
         return shell.exitCode();
     }

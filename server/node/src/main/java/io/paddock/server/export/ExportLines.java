@@ -69,6 +69,11 @@ public final class ExportLines {
         return JsonText.compact(fields) + '\n';
     }
 
+    /** Marks a znode's line as the last one of a complete export. {@code import --prune} requires the mark. */
+    static String asLast(String line) {
+        return line.substring(0, line.lastIndexOf('}')) + ",\"complete\":true}\n";
+    }
+
     private static void putData(Map<String, Object> fields, byte[] data) {
         if (data == null) {
             fields.put("data", null);

@@ -25,6 +25,9 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
     private final Lines out;
     private int count;
 
+    /** The line that may be the last. It is not written yet. */
+    private String last;
+
     /** Receives each line with its line feed. */
     public interface Lines {
         void accept(String line) throws IOException;
@@ -61,6 +64,9 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
             byte[] root = path.isRoot() ? new byte[0] : path.utf8();
             SubtreeExport export = new SubtreeExport(root, capture.acls(), out);
             capture.forEach(export);
+            if (export.last != null) {
+                out.accept(ExportLines.asLast(export.last));
+            }
             return export.count;
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -87,7 +93,10 @@ public final class SubtreeExport implements TreeCapture.NodeVisitor {
                         stat.ephemeralOwner()),
                 aclId == -1 ? Acl.OPEN : acls.get(aclId));
         try {
-            out.accept(line);
+            if (last != null) {
+                out.accept(last);
+            }
+            last = line;
             count++;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -589,7 +589,7 @@ class BackupTest {
                 .isEqualTo("{\"export\":1,\"root\":\"/n2\",\"parentSequence\":3}\n"
                         + "{\"path\":\"/\",\"data\":\"data 2\",\"mzxid\":\"0x2\",\"aclVersion\":0,\"ctime\":1767225601000,"
                         + "\"mtime\":1767225601000,\"dataVersion\":0,\"nextSequence\":0,"
-                        + "\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}]}\n");
+                        + "\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}],\"complete\":true}\n");
         assertThat(call(target, "", "export", backups, "/n2", file).err()).isEqualTo(file + " exists already.\n");
         assertThat(call(target, "", "export", backups, "/nix", folder.resolve("more"))
                         .err())

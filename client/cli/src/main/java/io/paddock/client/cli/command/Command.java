@@ -6,6 +6,11 @@ public interface Command {
     /** The same at every call. */
     CommandSpec spec();
 
+    /** The exit code if the command fails. */
+    default int failureCode() {
+        return Invoker.FAILURE;
+    }
+
     /**
      * Does what was asked and prints what came out.
      *

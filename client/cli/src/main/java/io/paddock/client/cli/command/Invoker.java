@@ -68,6 +68,8 @@ public final class Invoker {
             Failures.report(chosen, "Failed", e.getMessage(), interactive ? PathAdvice.hint(call, e) : e.hint());
         } catch (UsageFailure e) {
             Failures.report(chosen, "Usage", e.getMessage(), e.hint());
+        } catch (NegativeResult e) {
+            return FAILURE;
         } catch (CommandFailure e) {
             if (e.getMessage() != null) {
                 Failures.report(chosen, "Failed", e.getMessage(), e.hint());
@@ -91,7 +93,7 @@ public final class Invoker {
             output.progress().end();
             screen.releaseKeys();
         }
-        return FAILURE;
+        return command.failureCode();
     }
 
     /** The messages repeat no argument, because it may be a part of a password. */

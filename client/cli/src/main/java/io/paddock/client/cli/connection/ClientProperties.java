@@ -53,6 +53,29 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
                 loginProblem);
     }
 
+    /**
+     * Returns the settings for a second ensemble, from this file alone. The system properties belong to the shell's own ensemble, and so
+     * does the default section of the JAAS file. Without a file, the session is anonymous and has no TLS.
+     */
+    static ConnectionSettings ofOtherEnsemble(String file, int timeoutMs, boolean readOnly) throws Unreadable {
+        Properties given = new Properties();
+        if (file != null) {
+            load(file, given);
+        }
+        if (!given.containsKey("zookeeper.sasl.clientconfig")) {
+            given.setProperty("zookeeper.sasl.client", "false");
+        }
+        ClientProperties properties = read(null, given);
+        if (properties.loginProblem != null) {
+            throw new Unreadable(properties.loginProblem);
+        }
+        String auth = given.getProperty("addauth", "").strip();
+        if (!auth.isEmpty() && !auth.matches("[^\\s:]+(\\s.*)?")) {
+            throw new Unreadable("addauth in " + file + " lacks a scheme; write addauth=digest USER:PASSWORD.");
+        }
+        return properties.settings(timeoutMs, readOnly).withAuth(auth);
+    }
+
     /** Returns the connection settings for sessions with the given timeout. */
     public ConnectionSettings settings(int timeoutMs, boolean readOnly) {
         return new ConnectionSettings(timeoutMs, readOnly, replyBytesMax, tls, login);

@@ -52,8 +52,7 @@ public final class Connection {
      *     changed
      */
     public void open(String servers) {
-        ClientBuilder builder = builder(servers)
-                .connectionWait(Duration.ofMillis(Math.min(settings.timeoutMs(), REQUEST_WAIT_MS_MAX)))
+        ClientBuilder builder = builder(settings, servers)
                 .requestBytesMax(Integer.MAX_VALUE); // Commands explain a server that hangs up, whatever its limit is.
         if (oneCommand) {
             builder.shortLived();
@@ -76,9 +75,25 @@ public final class Connection {
         return oneCommand;
     }
 
-    private ClientBuilder builder(String servers) {
+    public ConnectionSettings settings() {
+        return settings;
+    }
+
+    /**
+     * Opens a session with another ensemble, which the caller must close. That ensemble gets none of this shell's credentials.
+     *
+     * @param configuration the file with its TLS settings and credentials, or null
+     */
+    public Client openOther(String servers, String configuration) throws ClientProperties.Unreadable {
+        ConnectionSettings other =
+                ClientProperties.ofOtherEnsemble(configuration, settings.timeoutMs(), settings.readOnly());
+        return builder(other, servers).shortLived().open();
+    }
+
+    private static ClientBuilder builder(ConnectionSettings settings, String servers) {
         try {
-            return settings.builder(servers);
+            return settings.builder(servers)
+                    .connectionWait(Duration.ofMillis(Math.min(settings.timeoutMs(), REQUEST_WAIT_MS_MAX)));
         } catch (TlsProblem problem) {
             throw new IllegalArgumentException(problem.getMessage(), problem);
         }

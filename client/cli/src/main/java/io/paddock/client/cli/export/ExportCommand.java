@@ -28,8 +28,10 @@ public final class ExportCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
                     "export",
-                    "[--resume] [--overwrite] [--dry-run] path file",
+                    "[--reproducible] [--resume] [--overwrite] [--dry-run] path file",
                     "Writes a subtree with its ACLs to a file; - is standard output.")
+            .longOption(
+                    "reproducible", null, "Omit zxids, times, versions, counters, password hashes and ephemeral znodes")
             .longOption("resume", null, "Resume an interrupted export")
             .longOption("overwrite", null, "Replace an existing file or partial export")
             .longOption("dry-run", null, "Only report the size")
@@ -50,10 +52,16 @@ public final class ExportCommand implements Command {
         }
         ExportRun run;
         if (in.has("dry-run")) {
-            run = new ExportRun(in.client(), in.output(), root, null, in.progress(root));
-            run.walk(node -> {});
+            run = walk(in, root, null, line -> {});
         } else {
             run = export(in, root);
+        }
+        boolean lacksHashes = run.masked() > 0 && !in.has("reproducible");
+        if (lacksHashes) {
+            in.output()
+                    .error(
+                            "ACLs with masked password hashes: " + run.masked()
+                                    + ". An import skips these znodes; run addauth as a user with admin permission, and export again.");
         }
         if (in.has("dry-run") || !OutputTarget.isStandardOutput(in.word(1))) {
             in.output().show(summary(in, root, run));
@@ -63,7 +71,7 @@ public final class ExportCommand implements Command {
                     "Not exported: " + run.refused()
                             + " znodes that you have no permission to read, and their descendants.",
                     "Run addauth as a user with read permission.");
-        } else if (run.masked() > 0) {
+        } else if (lacksHashes) {
             throw new CommandFailure("The export is incomplete: it lacks the password hashes of some ACLs.");
         }
     }
@@ -101,8 +109,7 @@ public final class ExportCommand implements Command {
     private static ExportRun toFile(Invocation in, String root, Path path)
             throws IOException, CommandFailure, InterruptedException {
         try (ExportFile file = ExportFile.open(path, new ExportHeader(root), in.has("resume"), in.has("overwrite"))) {
-            ExportRun run = new ExportRun(in.client(), in.output(), root, file.earlier(), in.progress(root));
-            run.walk(file::write);
+            ExportRun run = walk(in, root, file.earlier(), file::writeLine);
             file.complete();
             return run;
         } catch (InterruptedException e) {
@@ -115,9 +122,7 @@ public final class ExportCommand implements Command {
             throws IOException, CommandFailure, InterruptedException {
         try (Writer out = Files.newBufferedWriter(path, StandardOpenOption.WRITE)) {
             out.write(new ExportHeader(root).line());
-            ExportRun run = new ExportRun(in.client(), in.output(), root, null, in.progress(root));
-            run.walk(node -> out.write(node.line()));
-            return run;
+            return walk(in, root, null, out::write);
         }
     }
 
@@ -128,13 +133,24 @@ public final class ExportCommand implements Command {
                     + " export. Start the shell with -q, or name a file.");
         }
         output.text(new ExportHeader(root).line());
-        ExportRun run = new ExportRun(in.client(), output, root, null, in.progress(root));
-        run.walk(node -> {
-            output.text(node.line());
+        return walk(in, root, null, line -> {
+            output.text(line);
             if (output.isBroken()) {
                 throw new IOException("standard output is closed, or its disk is full.");
             }
         });
+    }
+
+    private static ExportRun walk(Invocation in, String root, EarlierExport earlier, ExportWriter.Lines lines)
+            throws CommandFailure, InterruptedException {
+        ExportRun run = new ExportRun(in.client(), root, earlier, in.progress(root));
+        ExportWriter writer = new ExportWriter(in.output(), in.has("reproducible"), lines);
+        run.walk(writer);
+        try {
+            writer.end();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return run;
     }
 

@@ -88,7 +88,11 @@ final class ExportFile implements AutoCloseable {
     }
 
     void write(ExportedNode node) throws IOException {
-        out.write(node.line().getBytes(StandardCharsets.UTF_8));
+        writeLine(node.line());
+    }
+
+    void writeLine(String line) throws IOException {
+        out.write(line.getBytes(StandardCharsets.UTF_8));
         empty = false;
     }
 

@@ -17,12 +17,23 @@ import java.io.StringReader;
  */
 public final class ExportReader implements AutoCloseable {
 
+    /** What the end of a file says about its znodes. */
+    public enum Ending {
+        /** The file is cut off, was written by hand, or is from a release that wrote no mark. */
+        UNMARKED,
+        /** The export skipped unreadable znodes. */
+        INCOMPLETE,
+        COMPLETE
+    }
+
     private final LineFile lines;
     private final JsonParser json;
     private final ExportHeader header;
 
     /** The line on which the current znode starts; 0 outside a znode. */
     private int firstLine;
+
+    private Ending ending = Ending.UNMARKED;
 
     private ExportReader(LineFile lines) throws IOException {
         this.lines = lines;
@@ -52,15 +63,31 @@ public final class ExportReader implements AutoCloseable {
     /** Returns the next znode, or null at the end of the file. */
     public ExportedNode next() throws IOException {
         try {
-            firstLine = 0;
-            if (json.nextToken() == null) {
-                return null;
+            ExportedNode node = null;
+            while (node == null) {
+                firstLine = 0;
+                if (json.nextToken() == null) {
+                    return null;
+                }
+                firstLine = lines.number();
+                endWith(Ending.UNMARKED);
+                node = ExportedNode.read(
+                        json, lines::number, complete -> endWith(complete ? Ending.COMPLETE : Ending.INCOMPLETE));
             }
-            firstLine = lines.number();
-            return ExportedNode.read(json, lines::number);
+            return node;
         } catch (IOException e) {
             throw withLine(e);
         }
+    }
+
+    /** Later lines cannot bring back what the export has skipped. */
+    private void endWith(Ending last) {
+        ending = ending == Ending.INCOMPLETE ? ending : last;
+    }
+
+    /** Valid after {@link #next} has returned null. */
+    public Ending ending() {
+        return ending;
     }
 
     /** Returns an exception that reports a problem with the znode that was read last. */

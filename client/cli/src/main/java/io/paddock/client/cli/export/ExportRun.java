@@ -6,9 +6,7 @@ import io.paddock.client.NodeAcl;
 import io.paddock.client.NodeData;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.CommandFailure;
-import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.export.ExportedNode.Edition;
-import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Progress;
 import io.paddock.client.cli.subtree.Size;
 import io.paddock.client.cli.subtree.Step;
@@ -23,12 +21,9 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Owned by the thread that exports.
  */
-final class ExportRun {
-
-    private static final int SHOWN_MAX = 20;
+public final class ExportRun {
 
     private final Client client;
-    private final Output output;
     private final String root;
     private final EarlierExport earlier;
     private final Progress progress;
@@ -38,22 +33,25 @@ final class ExportRun {
     private long masked;
     private long refused;
 
+    public ExportRun(Client client, String root, Progress progress) {
+        this(client, root, null, progress);
+    }
+
     /** @param earlier null for none */
-    ExportRun(Client client, Output output, String root, EarlierExport earlier, Progress progress) {
+    ExportRun(Client client, String root, EarlierExport earlier, Progress progress) {
         this.client = client;
-        this.output = output;
         this.root = root;
         this.earlier = earlier;
         this.progress = progress;
     }
 
-    void walk(Receiver receiver) throws CommandFailure, InterruptedException {
+    public void walk(Receiver receiver) throws CommandFailure, InterruptedException {
         Walk<Content> walk = Walk.of(client, this::read, earlier == null ? Walk.DataUse.ALL : Walk.DataUse.SOME);
         try {
             walk.showing(progress).run(root, new Walk.Visitor<>() {
                 @Override
                 public boolean visit(Step step, Content content) throws InterruptedException {
-                    if (step.path().equals("/zookeeper") && step.parent() != null) {
+                    if (client.chroot().isEmpty() && step.path().equals("/zookeeper") && step.parent() != null) {
                         return false; // The server's own.
                     }
                     take(walk.window(), step.path(), content, receiver);
@@ -63,23 +61,11 @@ final class ExportRun {
                 @Override
                 public void refused(Step step, RefusedException failure) {
                     refused++;
-                    tell(ErrorTexts.text(failure));
+                    receiver.onRefused(relative(step.path()), failure);
                 }
             });
         } finally {
             progress.end();
-        }
-        if (masked > 0) {
-            output.error("ACLs with masked password hashes: " + masked
-                    + ". An import skips these znodes; run addauth as a user with admin permission, and export again.");
-        }
-    }
-
-    private void tell(String why) {
-        if (refused <= SHOWN_MAX) {
-            output.error(why);
-        } else if (refused == SHOWN_MAX + 1) {
-            output.error("...");
         }
     }
 
@@ -98,9 +84,11 @@ final class ExportRun {
                                 ? content
                                 : client.blocking().await(readAll(window, path, content.children, null)));
             }
-            receiver.take(node);
+            if (!receiver.take(node)) {
+                return;
+            }
             nodes++;
-            bytes += node.data() == null ? 0 : node.data().length;
+            bytes += node.dataLength();
             masked += node.isMasked() ? 1 : 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -108,15 +96,7 @@ final class ExportRun {
     }
 
     private static ExportedNode exported(String relative, Content content) {
-        NodeData data = content.data();
-        Edition edition = Edition.of(data.stat(), content.acl().stat());
-        return new ExportedNode(
-                        relative,
-                        data.data(),
-                        content.acl().acl(),
-                        edition,
-                        data.stat().ephemeralOwner() != 0)
-                .withNumbersOf(data.stat());
+        return ExportedNode.of(relative, content.data(), content.acl());
     }
 
     private String relative(String path) {
@@ -181,8 +161,11 @@ final class ExportRun {
     }
 
     /** Takes one znode after the other. */
-    @FunctionalInterface
-    interface Receiver {
-        void take(ExportedNode node) throws IOException;
+    public interface Receiver {
+        /** Returns false if the znode is left out. */
+        boolean take(ExportedNode node) throws IOException;
+
+        /** The walk skips this znode and its descendants. The path is relative. */
+        void onRefused(String path, RefusedException failure);
     }
 }

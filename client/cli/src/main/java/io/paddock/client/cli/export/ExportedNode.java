@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.paddock.client.NewNode;
+import io.paddock.client.NodeAcl;
+import io.paddock.client.NodeData;
 import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Hex;
 import io.paddock.client.cli.output.Json;
@@ -18,8 +20,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 
@@ -46,6 +50,12 @@ public record ExportedNode(
         Numbers numbers,
         boolean container,
         long ttlMs) {
+
+    /** Orders paths as a walk visits them. */
+    public static final Comparator<String> WALK_ORDER = EarlierExport::compare;
+
+    /** The field that ends a file; see {@link ExportWriter}. */
+    static final String COMPLETE = "complete";
 
     private static final String ACL_EXAMPLE = "a list such as [{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}]";
     private static final List<String> SCHEMES = List.of("world", "auth", "digest", "ip", "sasl", "x509");
@@ -82,22 +92,51 @@ public record ExportedNode(
         this(path, data, acl, edition, ephemeral, null, false, 0);
     }
 
+    /** Combines two reads of a znode. */
+    public static ExportedNode of(String path, NodeData data, NodeAcl acl) {
+        Stat stat = data.stat();
+        return new ExportedNode(path, data.data(), acl.acl(), Edition.of(stat, acl.stat()), stat.ephemeralOwner() != 0)
+                .withNumbersOf(stat);
+    }
+
+    /** Returns only what two znodes with the same data and the same users have in common. */
+    public ExportedNode reproducible() {
+        return new ExportedNode(
+                path, data, acl.stream().map(PasswordHashes::omit).toList(), null, ephemeral);
+    }
+
+    public ExportedNode withoutData() {
+        return new ExportedNode(path, null, acl, edition, ephemeral, numbers, container, ttlMs);
+    }
+
+    public int dataLength() {
+        return data == null ? 0 : data.length;
+    }
+
+    /** Returns null unless the data is valid UTF-8. */
+    public String text() {
+        return textOrNull(data);
+    }
+
     ExportedNode withNumbersOf(Stat stat) {
         return new ExportedNode(path, data, acl, edition, ephemeral, Numbers.of(stat), container, ttlMs);
     }
 
     /** True if the server hides a password of the list: what it shows is no list that could be set. */
     public boolean isMasked() {
-        return isMasked(acl);
+        return acl.stream().anyMatch(PasswordHashes::isMasked);
     }
 
-    public static boolean isMasked(List<Acl> acl) {
-        return acl.stream()
-                .anyMatch(entry ->
-                        "digest".equals(entry.id().scheme()) && entry.id().id().endsWith(":x"));
+    /** Whether a password hash is masked or omitted, so that the ACL must not be written. */
+    public boolean lacksHash() {
+        return isMasked() || acl.stream().anyMatch(PasswordHashes::isOmitted);
     }
 
     public String line() {
+        return Json.line(fields());
+    }
+
+    public Fields fields() {
         String text = textOrNull(data);
         Fields fields = Fields.of("path", path);
         if (data == null || text != null) {
@@ -120,21 +159,30 @@ public record ExportedNode(
                         .and("id", entry.id().id())
                         .and("perms", entry.perms()))
                 .toList();
-        return Json.line(fields.and("acl", entries));
+        return fields.and("acl", entries);
     }
 
-    /** @throws IOException if the line is no such thing; the message says why */
+    /**
+     * Returns null for a line that only ends the file.
+     *
+     * @throws IOException if the line is no such thing; the message says why
+     */
     static ExportedNode parse(String line) throws IOException {
         try (JsonParser json = Json.parser(new StringReader(line))) {
             json.nextToken();
-            return read(json, () -> 1);
+            return read(json, () -> 1, complete -> {});
         } catch (JsonProcessingException e) {
             throw new IOException(e.getOriginalMessage(), e);
         }
     }
 
-    /** Reads the value that starts at the current token. It ignores unknown fields, except a misspelling that would store wrong data. */
-    static ExportedNode read(JsonParser json, IntSupplier currentLine) throws IOException {
+    /**
+     * Reads the value that starts at the current token. It ignores unknown fields, except a misspelling that would store wrong data.
+     *
+     * @param onEnd receives the value of {@link #COMPLETE}. The result is null if the object has no znode besides.
+     */
+    static ExportedNode read(JsonParser json, IntSupplier currentLine, Consumer<Boolean> onEnd) throws IOException {
+        Boolean complete = null;
         String path = null;
         String data = null;
         boolean base64 = false;
@@ -167,7 +215,14 @@ public record ExportedNode(
                 case "isContainer" -> container = fields.bool();
                 case "ttlMs" -> ttlMs = fields.number(0, NewNode.TTL_MAX.toMillis());
                 case "acl" -> acl = readAcl(json, fields);
+                case COMPLETE -> complete = fields.bool();
                 default -> fields.skip(currentLine.getAsInt());
+            }
+        }
+        if (complete != null) {
+            onEnd.accept(complete);
+            if (path == null && data == null && acl == null) {
+                return null;
             }
         }
         fields.rejectMisspellings("data", "encoding", "ephemeral");

@@ -4,6 +4,7 @@ import io.paddock.client.cli.subtree.Size;
 import io.paddock.common.TextFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -13,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 
 /**
  * The lines of an export, and where each ended in bytes; also after an editor or a spreadsheet has saved it. Owned by who reads
@@ -52,11 +55,42 @@ final class LineFile implements AutoCloseable {
     static LineFile open(InputStream bytes) throws IOException {
         BufferedInputStream in = new BufferedInputStream(bytes);
         try {
+            if (isGzip(in)) {
+                in = new BufferedInputStream(gunzip(in));
+            }
             return new LineFile(in, TextFile.begin(in, StandardCharsets.UTF_8));
         } catch (IOException e) {
             in.close();
             throw e instanceof TextFile.MissingMark ? new IOException("line 1: " + e.getMessage(), e) : e;
         }
+    }
+
+    private static boolean isGzip(BufferedInputStream in) throws IOException {
+        in.mark(2);
+        int magic = in.read() | in.read() << 8;
+        in.reset();
+        return magic == GZIPInputStream.GZIP_MAGIC;
+    }
+
+    private static InputStream gunzip(InputStream in) throws IOException {
+        try {
+            return new GZIPInputStream(in, 1 << 16) {
+                @Override
+                public int read(byte[] to, int offset, int length) throws IOException {
+                    try {
+                        return super.read(to, offset, length);
+                    } catch (EOFException | ZipException e) {
+                        throw corruptGzip(e);
+                    }
+                }
+            };
+        } catch (EOFException | ZipException e) {
+            throw corruptGzip(e);
+        }
+    }
+
+    private static IOException corruptGzip(IOException cause) {
+        return new IOException("its gzip data is truncated or corrupt", cause);
     }
 
     /** The next line that is not blank, without its end; null when none is left. */

@@ -5,6 +5,7 @@ import io.paddock.client.cli.export.ExportedNode;
 import io.paddock.client.cli.export.JsonFields;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Progress;
+import io.paddock.client.cli.subtree.Step;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -75,6 +76,31 @@ final class ImportCheck {
             }
         } finally {
             progress.end();
+        }
+    }
+
+    /** A prune deletes what the file lacks, so the file must not lack anything by accident. */
+    static void requireWholeSubtree(ImportFile.Summary file, SortedZnodes znodes) throws IOException {
+        String refusal = "--prune needs a complete export, but ";
+        if (file.ending() == ExportReader.Ending.INCOMPLETE) {
+            throw new IOException(refusal + "this export skipped unreadable znodes");
+        } else if (file.ending() == ExportReader.Ending.UNMARKED) {
+            throw new IOException(refusal
+                    + "the file may be cut off. If it has every znode, end it with the line {\"complete\":true}");
+        } else if (file.header().gapAfter() != null) {
+            throw new IOException(refusal + "its source lacks transactions");
+        } else if (znodes.size() == 0) {
+            throw new IOException(refusal + "the file has no znode");
+        }
+        // In the order of the walk, a parent is the previous znode or one of its ancestors.
+        String previous = null;
+        SortedZnodes.Reader reader = znodes.read();
+        for (ExportedNode node = reader.next(); node != null; node = reader.next()) {
+            String parent = Step.parentOf(node.path());
+            if (previous == null ? !node.path().equals("/") : !Plan.contains(parent, previous)) {
+                throw new IOException(refusal + "the file lacks the parent of " + JsonFields.quote(node.path()));
+            }
+            previous = node.path();
         }
     }
 

@@ -1,7 +1,14 @@
 package io.paddock.client.cli.plan;
 
+import io.paddock.client.RefusedException;
+import io.paddock.client.TransactionRefusedException;
+import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Message;
+import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.plan.Plan.Action;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +19,9 @@ final class ImportCounts {
 
     long created;
     long replaced;
+    long removed;
     long same;
+    long spared;
     long ephemerals;
     long failures;
     long numberWarnings;
@@ -32,15 +41,78 @@ final class ImportCounts {
     boolean replaceable;
     boolean denied;
     boolean lacksParent;
+    boolean changed;
+
+    /** True once both sides of the plan are read. */
+    boolean planned;
+
+    /** True for a command that may remove znodes. */
+    boolean removes;
+
+    boolean atomic;
+
+    /** True if a failure has prevented every write. */
+    boolean untouched;
+
+    /** True if a failure has prevented every removal. */
+    boolean removalsSkipped;
+
+    /** The size of the transaction that was in flight when the connection broke, or 0. */
+    long lostTransactionBytes;
 
     /** Changes that were on their way when the import ended too early, and are not known to have happened. */
     long unanswered;
 
-    private int told;
+    private final Output output;
+    private long told;
 
-    /** True if one more failure may have a line; a thousand lines help nobody. */
-    boolean mayTell() {
-        return ++told <= TOLD_MAX;
+    /** After a refusal, a missing parent is probably its consequence. */
+    private boolean anyRefused;
+
+    ImportCounts(Output output) {
+        this.output = output;
+    }
+
+    void countWrite(Action action) {
+        created += action == Action.ADD ? 1 : 0;
+        replaced += action == Action.CHANGE ? 1 : 0;
+        removed += action == Action.REMOVE ? 1 : 0;
+    }
+
+    void fail(RefusedException refusal) {
+        OpCode operation =
+                refusal instanceof TransactionRefusedException part ? part.failedOperation() : refusal.operation();
+        boolean vanished = refusal.is(ErrorCode.NO_NODE)
+                && List.of(OpCode.SET_DATA, OpCode.SET_ACL, OpCode.DELETE, OpCode.CHECK)
+                        .contains(operation);
+        if (vanished
+                || refusal.is(ErrorCode.BAD_VERSION)
+                || refusal.is(ErrorCode.NODE_EXISTS)
+                || refusal.is(ErrorCode.NOT_EMPTY)) {
+            failAsChanged(refusal.path());
+            return;
+        }
+        denied |= refusal.is(ErrorCode.NO_AUTH);
+        lacksParent |= refusal.is(ErrorCode.NO_NODE) && !anyRefused;
+        anyRefused = true;
+        fail(ErrorTexts.text(refusal));
+    }
+
+    void failAsChanged(String path) {
+        changed = true;
+        fail(path + " has changed since the plan was made");
+    }
+
+    void fail(String why) {
+        failures++;
+        warn(why);
+    }
+
+    /** Prints only the first messages. */
+    void warn(String why) {
+        if (++told <= TOLD_MAX) {
+            output.error(why);
+        }
     }
 
     /** Returns a line for each kind of write that the summary does not count. */
@@ -60,10 +132,12 @@ final class ImportCounts {
     Message summary(boolean dry) {
         String text = (dry ? "Would create " : "Created ") + created + ", " + (dry ? "would replace " : "replaced ")
                 + replaced
+                + (removes ? (dry ? ", would remove " : ", removed ") + removed : "")
                 + ", " + same + (same == 1 ? " is" : " are") + " the same"
                 + (ephemerals > 0
                         ? ", " + ephemerals + " ephemeral " + (ephemerals == 1 ? "one is" : "ones are") + " left out"
                         : "")
+                + (spared > 0 ? ", " + spared + " spared" : "")
                 + (failures > 0 ? ", " + failures + " refused" : "")
                 + (unanswered > 0 ? ", " + unanswered + " without an answer" : "")
                 + "\n";
@@ -76,6 +150,9 @@ final class ImportCounts {
                         .and("ephemerals", ephemerals)
                         .and("refused", failures)
                         .and("unanswered", unanswered)
-                        .and("numbersMayRepeat", numberWarnings > 0));
+                        .and("numbersMayRepeat", numberWarnings > 0)
+                        .and("removed", removed)
+                        .and("spared", spared)
+                        .and("atomic", atomic));
     }
 }

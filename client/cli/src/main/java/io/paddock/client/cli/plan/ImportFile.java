@@ -1,6 +1,9 @@
 package io.paddock.client.cli.plan;
 
+import io.paddock.client.cli.export.ExportHeader;
 import io.paddock.client.cli.export.ExportReader;
+import io.paddock.client.cli.export.ExportedNode;
+import io.paddock.client.cli.output.Progress;
 import io.paddock.common.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.FilterInputStream;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * The input file of an import, which is read more than once. It stays open, so the import is not affected if an editor replaces the file
@@ -50,13 +54,10 @@ final class ImportFile implements AutoCloseable {
         }
     }
 
-    /**
-     * Writes the export to a temporary file. On Unix the file is unlinked as soon as it is open, so a killed process does not leave it
-     * behind.
-     */
-    static ImportFile of(SubtreeImport.Export export) throws IOException {
+    /** Opens a new private file. On Unix the file is unlinked as soon as it is open, so a killed process does not leave it behind. */
+    static FileChannel openTemporary() throws IOException {
         Path file = Path.of(System.getProperty("java.io.tmpdir"), "zkcli-import-" + UUID.randomUUID());
-        FileChannel copy = FileChannel.open(
+        return FileChannel.open(
                 file,
                 Set.of(
                         StandardOpenOption.CREATE_NEW,
@@ -64,6 +65,11 @@ final class ImportFile implements AutoCloseable {
                         StandardOpenOption.WRITE,
                         StandardOpenOption.DELETE_ON_CLOSE),
                 PrivateFiles.fileAttributes(file));
+    }
+
+    /** Writes the export to a temporary file. */
+    static ImportFile of(SubtreeImport.Export export) throws IOException {
+        FileChannel copy = openTemporary();
         try {
             BufferedOutputStream out = new BufferedOutputStream(Channels.newOutputStream(copy)) {
                 @Override
@@ -88,6 +94,20 @@ final class ImportFile implements AutoCloseable {
                 // The channel stays open for the next reader.
             }
         });
+    }
+
+    /** What a file says besides its znodes. */
+    record Summary(ExportHeader header, ExportReader.Ending ending) {}
+
+    Summary readAll(Consumer<ExportedNode> to, Progress progress) throws IOException {
+        progress.begin("Reading the export", size());
+        try (ExportReader export = read()) {
+            for (ExportedNode node = export.next(); node != null; node = export.next()) {
+                to.accept(node);
+                progress.at(export.position());
+            }
+            return new Summary(export.header(), export.ending());
+        }
     }
 
     long size() throws IOException {

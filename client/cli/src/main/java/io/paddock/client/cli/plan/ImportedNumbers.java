@@ -13,7 +13,6 @@ import io.paddock.client.compound.Extensions;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.Acl;
-import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Stat;
 import java.util.ArrayList;
@@ -60,25 +59,27 @@ final class ImportedNumbers {
     private final RequestWindow window;
     private final SequenceCounters counters;
     private final ImportCounts counts;
+    private final OwnPermissions permissions;
     private final boolean dryRun;
     private final Consumer<String> warnings;
     private final Map<String, Target> targets = new LinkedHashMap<>();
 
-    // Whether the server supports raising the numbers, and this client's identities. Both are null until first needed.
-    private Boolean supported;
-    private List<AuthId> identities;
+    /** Whether the server supports raising the numbers. Known once there is a target. */
+    private boolean supported;
 
     ImportedNumbers(
             Client client,
             RequestWindow window,
             SequenceCounters counters,
             ImportCounts counts,
+            OwnPermissions permissions,
             boolean dryRun,
             Consumer<String> warnings) {
         this.client = client;
         this.window = window;
         this.counters = counters;
         this.counts = counts;
+        this.permissions = permissions;
         this.dryRun = dryRun;
         this.warnings = warnings;
     }
@@ -92,16 +93,14 @@ final class ImportedNumbers {
         boolean tooLow = isAbove(wanted.nextSequence(), current.nextSequence())
                 || isAbove(wanted.dataVersion(), current.dataVersion());
         if (tooLow && !(client.chroot() + path + "/").startsWith("/zookeeper/")) {
-            if (supported == null) {
-                supported = orIfRefused(Extensions.of(client).tryRaiseVersions(path, 0, 0), true);
-            }
-            targets.put(path, new Target(wanted, current, dryRun ? permissions(path, acl) : Acl.ALL));
+            supported = permissions.raisesVersions(path);
+            targets.put(path, new Target(wanted, current, dryRun ? permissions.estimate(path, acl) : Acl.ALL));
         }
     }
 
     /** Records the parent of the export's root. That parent may have been deleted and created again, which resets its sequence counter. */
     void noteParentOf(String root, int nextSequence) throws InterruptedException {
-        Optional<Stat> stat = orIfRefused(client.exists(Step.parentOf(root)), Optional.empty());
+        Optional<Stat> stat = permissions.orIfRefused(client.exists(Step.parentOf(root)), Optional.empty());
         if (stat.isPresent()) {
             note(Step.parentOf(root), new Numbers(nextSequence, 0), Numbers.of(stat.get()), null);
         }
@@ -217,37 +216,5 @@ final class ImportedNumbers {
         return (target.permissions & needed) == needed
                 ? Optional.empty()
                 : Optional.of("its ACL may deny the change; authenticate as a user with all permissions");
-    }
-
-    /**
-     * Estimates the permissions that an ACL grants to this client. The result is only an estimate, because only the server can match
-     * address ranges and the rules of custom schemes.
-     */
-    private int permissions(String path, List<Acl> acl) throws InterruptedException {
-        if (identities == null) {
-            // ZooKeeper before 3.7 closes the connection on whoAmI. If the identities are unknown, every ACL entry is
-            // assumed to match.
-            identities = supported ? orIfRefused(client.whoAmI(), List.of()) : List.of();
-        }
-        int granted = identities.stream().anyMatch(own -> own.scheme().equals("super")) ? Acl.ALL : 0;
-        for (Acl entry :
-                acl != null ? acl : orIfRefused(client.getAcl(path).thenApply(read -> read.acl()), List.<Acl>of())) {
-            AuthId id = entry.id();
-            AuthId user = id.scheme().equals("digest")
-                    ? new AuthId(id.scheme(), id.id().split(":", 2)[0])
-                    : id;
-            granted |= id.scheme().equals("world") || identities.isEmpty() || identities.contains(user)
-                    ? entry.perms()
-                    : 0;
-        }
-        return granted;
-    }
-
-    private <T> T orIfRefused(CompletableFuture<T> request, T fallback) throws InterruptedException {
-        try {
-            return client.blocking().await(request);
-        } catch (RefusedException e) {
-            return fallback;
-        }
     }
 }

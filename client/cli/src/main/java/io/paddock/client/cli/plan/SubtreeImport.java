@@ -1,10 +1,12 @@
 package io.paddock.client.cli.plan;
 
 import io.paddock.client.Client;
-import io.paddock.client.cli.export.ExportReader;
+import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.plan.Plan.Action;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -57,11 +59,16 @@ public record SubtreeImport(
     /** Runs the import. Writes no znode unless the export is complete and valid. */
     public Counts run(Export export, Preview preview) throws IOException, InterruptedException {
         try (ImportFile source = ImportFile.of(export)) {
-            ImportRun run = new ImportRun(client, output, root, overwrite, dryRun, counterSteps);
-            ImportCheck.run(source, run::exists, output);
-            run.previewTo(preview);
-            try (ExportReader reader = source.read()) {
-                run.take(reader, source.size());
+            ImportRun.Options options = new ImportRun.Options(
+                    overwrite, false, dryRun, counterSteps, Integer.getInteger("jute.maxbuffer", Integer.MAX_VALUE));
+            ImportRun run = new ImportRun(client, output, root, options, entry -> {
+                if (entry.action() == Action.ADD || entry.action() == Action.CHANGE) {
+                    preview.onWrite(entry.path(), entry.action() == Action.CHANGE);
+                }
+            });
+            run.importFile(source);
+            if (run.counts().untouched) {
+                output.error("Nothing was changed, because the server applies these writes only together.");
             }
             ImportCounts counts = run.counts();
             return new Counts(
@@ -77,6 +84,8 @@ public record SubtreeImport(
                     counts.numberNotes(dryRun, counterSteps),
                     counts.replaceable,
                     counts.denied);
+        } catch (CommandFailure | UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 }

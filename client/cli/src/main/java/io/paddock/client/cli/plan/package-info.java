@@ -1,5 +1,5 @@
 /**
- * The commands that compare two subtrees, and change one to match the other. The command's thread owns all state.
+ * {@code diff}, {@code import}, {@code cp} and {@code mv}. Each builds a {@link io.paddock.client.cli.plan.Plan}, and prints or applies it. The command's thread owns all state.
  *
  * <p><b>Uses:</b> {@code access}, {@code command}, {@code connection}, {@code export}, {@code output}, {@code subtree}, the client's {@code compound}.
  */

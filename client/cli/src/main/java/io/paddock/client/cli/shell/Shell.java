@@ -59,6 +59,12 @@ public final class Shell {
         return exitCode;
     }
 
+    /** Returns the exit code for a failure before or after the command with these arguments. */
+    public int failureCode(List<String> arguments) {
+        Command command = arguments.isEmpty() ? null : commands.find(arguments.get(0));
+        return command == null ? Invoker.FAILURE : command.failureCode();
+    }
+
     /** True after {@code quit}. */
     public boolean isOver() {
         return over;
@@ -133,7 +139,7 @@ public final class Shell {
             return;
         }
         boolean wasAlive = connection.isAlive();
-        int code = wasAlive || command.spec().needsNoSession() ? invoker.run(command, words) : Invoker.FAILURE;
+        int code = wasAlive || command.spec().needsNoSession() ? invoker.run(command, words) : command.failureCode();
         if (over) {
             return; // With the exit code of the command before.
         }

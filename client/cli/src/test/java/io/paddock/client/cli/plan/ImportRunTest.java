@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.client.Client;
-import io.paddock.client.Created;
 import io.paddock.client.MayHaveHappenedException;
-import io.paddock.client.NewNode;
-import io.paddock.client.cli.export.ExportHeader;
-import io.paddock.client.cli.export.ExportReader;
 import io.paddock.client.cli.export.ExportedNode;
 import io.paddock.client.cli.output.Format;
 import io.paddock.client.cli.output.Output;
@@ -18,56 +14,39 @@ import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ImportRunTest {
 
-    @TempDir
-    private Path folder;
+    private static final int VALUE_BYTES = 100_000;
 
-    /** Created before the connection breaks. */
-    private int answers = Integer.MAX_VALUE;
+    /** The transactions that succeed before the connection breaks. */
+    private int answers;
 
-    private final List<String> created = new ArrayList<>();
     private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
     private final ImportRun run = new ImportRun(
             server(),
             new Output(new StreamSink(shown, shown, false, false), Format.TEXT, Style.PLAIN, false),
             "/copy",
-            false,
-            false,
-            SubtreeImport.COUNTER_STEPS);
+            new ImportRun.Options(false, false, false, SubtreeImport.COUNTER_STEPS, Integer.MAX_VALUE),
+            entry -> {});
 
     @Test
-    void whatWasDoneBeforeTheConnectionBrokeIsCounted() throws IOException, InterruptedException {
+    void whatWasDoneBeforeTheConnectionBrokeIsCounted() {
         answers = 2;
-        assertThatThrownBy(() -> take("/a", "/b", "/c", "/d", "/e")).isInstanceOf(MayHaveHappenedException.class);
-        run.countAnswered();
+        try (SortedZnodes znodes = new SortedZnodes()) {
+            for (int i = 0; i < 20; i++) {
+                znodes.add(new ExportedNode("/" + i, new byte[VALUE_BYTES], Acl.OPEN, null, false));
+            }
+            assertThatThrownBy(() -> run.copy(znodes, null)).isInstanceOf(MayHaveHappenedException.class);
+        }
         assertThat(run.counts().summary(false).text())
-                .isEqualTo("Created 2, replaced 0, 0 are the same, 3 without an answer\n");
-    }
-
-    private void take(String... paths) throws IOException, InterruptedException {
-        Path file = folder.resolve("export");
-        StringBuilder text = new StringBuilder(new ExportHeader("/").line());
-        for (String path : paths) {
-            text.append(new ExportedNode(path, null, Acl.OPEN, null, false).line());
-        }
-        Files.writeString(file, text);
-        try (ExportReader export = ExportReader.open(Files.newInputStream(file))) {
-            run.take(export, Files.size(file));
-        }
+                .isEqualTo("Created 4, replaced 0, 0 are the same, 2 without an answer\n");
     }
 
     /** Has nothing, and takes what is created. */
@@ -79,18 +58,15 @@ class ImportRunTest {
     private Object answer(Object proxy, Method method, Object[] arguments) throws Throwable {
         return switch (method.getName()) {
             case "exists" -> CompletableFuture.completedFuture(Optional.empty());
-            case "create" -> create(((NewNode) arguments[0]).path());
+            case "sync" -> CompletableFuture.completedFuture(null);
+            case "chroot" -> "";
+            case "commit" ->
+                answers-- > 0
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(new MayHaveHappenedException(
+                                ErrorCode.CONNECTION_LOSS, OpCode.MULTI, null, "it broke"));
             case "isCallbackThread" -> false;
             default -> InvocationHandler.invokeDefault(proxy, method, arguments);
         };
-    }
-
-    private CompletableFuture<Created> create(String path) {
-        if (created.size() >= answers) {
-            return CompletableFuture.failedFuture(
-                    new MayHaveHappenedException(ErrorCode.CONNECTION_LOSS, OpCode.CREATE, path, "it broke"));
-        }
-        created.add(path);
-        return CompletableFuture.completedFuture(new Created(path, null));
     }
 }

@@ -209,7 +209,8 @@ class SubtreeCommandsTest {
         assertThat(run("export /app " + file).exitCode()).isEqualTo(1);
 
         assertThat(run("import --dry-run " + file + " /copy").out())
-                .isEqualTo("Would create 6, would replace 0, 0 are the same\n");
+                .startsWith("added /copy\n")
+                .endsWith("\nWould create 6, would replace 0, 0 are the same\n");
         assertThat(run("import " + file + " /copy").out()).isEqualTo("Created 6, replaced 0, 0 are the same\n");
         assertThat(run("get -b /copy/b", "get /copy/null", "getAcl --plain /copy/acl", "get /copy/a/deep")
                         .out())

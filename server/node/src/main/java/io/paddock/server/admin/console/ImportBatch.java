@@ -1,5 +1,6 @@
 package io.paddock.server.admin.console;
 
+import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Imports a batch of znodes for the web console, by the rules of the {@code import} command of {@code zkCli.sh}. Owned by the AdminServer's
@@ -132,7 +134,7 @@ final class ImportBatch {
                         : CompletableFuture.completedFuture(false);
         CompletableFuture<Boolean> sameAcl = lastAclRead
                 .thenCompose(previous -> tree.send(new GetAcl(wanted.path())))
-                .thenApply(reply -> ((AclReply) reply).acl().equals(wanted.acl()));
+                .thenApply(reply -> isSameAcl(((AclReply) reply).acl(), wanted.acl()));
         lastAclRead = sameAcl.exceptionally(failure -> false);
         return sameData.thenCombine(sameAcl, (data, acl) -> () -> update(wanted, existing, data, acl));
     }
@@ -177,11 +179,31 @@ final class ImportBatch {
 
     /** Writing a masked ACL would lock everyone out. */
     private static boolean isMasked(Create znode) {
-        return znode.acl().stream().anyMatch(NodeFields::isMasked);
+        return znode.acl().stream().anyMatch(entry -> NodeFields.isMasked(entry) || omitsHash(entry));
+    }
+
+    /** A reproducible export has only the user's name. */
+    private static boolean omitsHash(Acl entry) {
+        return "digest".equals(entry.id().scheme())
+                && !String.valueOf(entry.id().id()).contains(":");
+    }
+
+    private static boolean isSameAcl(List<Acl> existing, List<Acl> wanted) {
+        return existing.size() == wanted.size()
+                && IntStream.range(0, wanted.size()).allMatch(i -> isSame(existing.get(i), wanted.get(i)));
+    }
+
+    private static boolean isSame(Acl existing, Acl wanted) {
+        return existing.equals(wanted)
+                || (omitsHash(wanted)
+                        && existing.perms() == wanted.perms()
+                        && "digest".equals(existing.id().scheme())
+                        && existing.id().id().startsWith(wanted.id().id() + ":"));
     }
 
     private static Result masked() {
-        return Result.refused("The ACL has a masked password hash. Export the znode as a user with admin permission.");
+        return Result.refused(
+                "The ACL has an omitted or masked password hash. Export the znode with its hash, as a user with admin permission.");
     }
 
     private static Result refused(Throwable failure) {

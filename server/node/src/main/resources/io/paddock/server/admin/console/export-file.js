@@ -16,10 +16,15 @@ const UTF8 = new TextEncoder();
 
 export const isValidPath = path => !INVALID_PATH.test(path);
 
-/** Returns the text of a file from a map of relative paths to lines. As in the shell, a subtree directly follows its root, and siblings are sorted. */
-export function sortedLines(header, lines) {
+/**
+ * Returns the text of a file from a map of relative paths to lines. As in the shell, a subtree directly follows its root, siblings are sorted,
+ * and the last line says whether the export is complete.
+ */
+export function sortedLines(header, lines, complete) {
   const keys = Array.from(lines.keys(), path => path.replaceAll('/', '\0')).sort();
-  return [header, ...keys.map(key => lines.get(key.replaceAll('\0', '/')))].map(line => `${line}\n`);
+  const sorted = keys.map(key => lines.get(key.replaceAll('\0', '/')));
+  const last = sorted.length > 0 ? `${sorted.pop().slice(0, -1)},` : '{';
+  return [header, ...sorted, `${last}"complete":${complete}}`].map(line => `${line}\n`);
 }
 
 /** Checks a whole file, and returns `{root, parentSequence, gapAfter, znodes}`. A znode has its fields and its `line`. Throws an error that names the line. */
@@ -34,7 +39,11 @@ export async function readExport(file) {
   const missingParents = new Map();
   for (const value of values) {
     try {
-      const znode = { line: value.line, ...znodeOf(objectOf(value)) };
+      const object = objectOf(value);
+      if (Object.keys(object).join() === 'complete') {
+        continue;
+      }
+      const znode = { line: value.line, ...znodeOf(object) };
       const { path, line } = znode;
       require(!seen.has(path), () => `the path ${quote(path)} is already on line ${count(seen.get(path))}`);
       require(!missingParents.has(path), () => `${quote(path)} must come before its child on line ${count(missingParents.get(path))}`);
@@ -59,6 +68,7 @@ function withLine(problem, value) {
 /** The byte order mark selects UTF-16, and the decoder removes the mark. */
 function textOf(content) {
   const start = content.subarray(0, 2);
+  require(start.join() !== '31,139', () => 'The file is compressed with gzip. Unpack it, or use import in zkCli.sh.');
   require(!start.includes(0), () => 'The file has a NUL byte at its start, as in UTF-16 without a byte order mark. Add the mark, or save it as UTF-8.');
   const encoding = { '254,255': 'utf-16be', '255,254': 'utf-16le' }[start.join()] ?? 'utf-8';
   try {

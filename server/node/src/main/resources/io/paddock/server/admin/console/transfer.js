@@ -71,7 +71,7 @@ async function runExport(path, progress, signal) {
     }
   }
   const name = `${fileNameOf(path)}.jsonl`;
-  save([sortedLines(header, lines).join('')], name);
+  save([sortedLines(header, lines, unreadable.size === 0).join('')], name);
   return [
     el('p', {}, `Exported ${znodes(lines.size)} to ${name}.`),
     masked > 0 && el('p', { className: 'problem' },

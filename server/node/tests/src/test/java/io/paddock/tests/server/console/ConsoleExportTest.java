@@ -83,9 +83,13 @@ class ConsoleExportTest {
         Path file = folder.resolve("shell.jsonl");
         server.shell("export", "/sample", file.toString());
 
+        // The browser marks the end of the file, after it has sorted the lines.
         assertThat(page.textLines("export", "path", "/sample"))
                 .hasSize(12)
-                .containsExactlyInAnyOrderElementsOf(Files.readAllLines(file));
+                .containsExactlyInAnyOrderElementsOf(Files.readString(file)
+                        .replace(",\"complete\":true", "")
+                        .lines()
+                        .toList());
     }
 
     @Test

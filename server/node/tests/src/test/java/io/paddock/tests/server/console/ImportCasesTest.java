@@ -113,6 +113,14 @@ class ImportCasesTest {
             {"path":"/a","acl":[{"scheme":"digest","id":"ann:x","perms":31}]}
             {"path":"/a/b",ACL}
 
+            omitted-hash
+            says password hash
+            leaves /app=,0,0
+            HEAD}
+            {"path":"/",ACL}
+            {"path":"/a","acl":[{"scheme":"digest","id":"ann","perms":31}]}
+            {"complete":true}
+
             other-data
             says already exists with different data
             leaves /old=kept,0,6

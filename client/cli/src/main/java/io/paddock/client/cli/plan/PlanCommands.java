@@ -1,0 +1,121 @@
+package io.paddock.client.cli.plan;
+
+import io.paddock.client.ClientException;
+import io.paddock.client.cli.command.CommandFailure;
+import io.paddock.client.cli.command.CommandSpec;
+import io.paddock.client.cli.command.Invocation;
+import java.io.UncheckedIOException;
+import java.util.StringJoiner;
+
+/** The options, the summary and the exit code that {@code import}, {@code cp} and {@code mv} share. */
+final class PlanCommands {
+
+    /** The part that differs between the commands. */
+    interface Work {
+        void doWith(ImportRun run) throws CommandFailure, InterruptedException;
+    }
+
+    private PlanCommands() {}
+
+    static CommandSpec withSharedOptions(CommandSpec spec) {
+        return spec.longOption("dry-run", null, "Only print the plan")
+                .longOption(
+                        "counter-steps",
+                        "count",
+                        "The most creates and deletes of a child to advance sequence counters; default "
+                                + SubtreeImport.COUNTER_STEPS)
+                .ours();
+    }
+
+    /** @param participle the word for the command's result in messages, such as "imported" */
+    static void run(Invocation in, String root, String participle, Work work)
+            throws CommandFailure, InterruptedException {
+        boolean dry = in.has("dry-run");
+        long budget = budget(in.value("counter-steps"));
+        ImportRun.Options options = new ImportRun.Options(
+                in.has("overwrite"),
+                in.has("prune"),
+                dry,
+                budget,
+                in.connection().settings().replyBytesMax());
+        ImportRun run =
+                new ImportRun(in.client(), in.output(), root, options, entry -> EntryView.show(in, in.output(), entry));
+        ImportCounts counts = run.counts();
+        try {
+            work.doWith(run);
+        } catch (ClientException | IllegalArgumentException | InterruptedException | UncheckedIOException e) {
+            if (counts.planned && !dry) {
+                in.output().show(counts.summary(false));
+                if (counts.lostTransactionBytes > 0) {
+                    in.output()
+                            .error(
+                                    "The last transaction had up to " + counts.lostTransactionBytes
+                                            + " bytes. If the servers' jute.maxbuffer is lower, give the shell the same setting.");
+                }
+                in.output()
+                        .hint("Run the command again to resume; it skips znodes that are already " + participle + ".");
+            }
+            if (e instanceof UncheckedIOException) {
+                throw failure(e.getMessage());
+            }
+            throw e;
+        }
+        in.output().show(counts.summary(dry));
+        // Scripts compare the summary, so these lines go to standard error. Even -q shows the load that a dry run
+        // expects.
+        if ((dry && counts.counterSteps > 0) || !in.output().isQuiet()) {
+            counts.numberNotes(dry, budget).forEach(in.output()::error);
+        }
+        if (dry && !counts.atomic && !in.output().isQuiet()) {
+            in.output().error("The plan is not atomic, because it changes an ACL or exceeds one transaction.");
+        }
+        String incomplete = "The " + (participle.equals("imported") ? "import" : "copy") + " is incomplete: ";
+        if (counts.failures > 0) {
+            throw new CommandFailure(
+                    "Not " + participle + ": " + counts.failures + "; see above."
+                            + (counts.untouched
+                                    ? " Nothing was changed."
+                                    : counts.removalsSkipped ? " Nothing was removed." : ""),
+                    advice(in, counts));
+        } else if (counts.numberWarnings > 0) {
+            throw new CommandFailure(incomplete + "some sequence counters or versions stay too low; see above.");
+        } else if (counts.lostTtls) {
+            throw new CommandFailure(incomplete + "some znodes have lost their TTL and never expire; see above.");
+        }
+    }
+
+    /** Returns the failure for a file that cannot be used. Throws instead if Ctrl-C has closed the file. */
+    static CommandFailure failure(String message) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return new CommandFailure(message);
+    }
+
+    private static long budget(String text) throws CommandFailure {
+        if (text == null) {
+            return SubtreeImport.COUNTER_STEPS;
+        } else if (!text.matches("[0-9]{1,18}")) {
+            throw new CommandFailure("--counter-steps is " + text + "; expected a whole number, 0 or more.");
+        }
+        return Long.parseLong(text);
+    }
+
+    /** Returns null if the errors need no advice. */
+    private static String advice(Invocation in, ImportCounts counts) {
+        StringJoiner advice = new StringJoiner(" ");
+        if (counts.denied) {
+            advice.add("Run addauth as a user with all permissions on these znodes and their parents.");
+        }
+        if (counts.lacksParent) {
+            advice.add("Create the missing parent first, with create -p.");
+        }
+        if (counts.changed) {
+            advice.add("Review the new plan with --dry-run.");
+        }
+        if (counts.replaceable && in.spec().parserOptions(false).hasOption("overwrite")) {
+            advice.add("--overwrite replaces znodes that differ.");
+        }
+        return advice.length() == 0 ? null : advice.toString();
+    }
+}
