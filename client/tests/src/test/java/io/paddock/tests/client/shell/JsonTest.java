@@ -87,7 +87,7 @@ class JsonTest {
                 .contains("{\"number\":14,\"line\":\"history\"}\n")
                 .contains("\"file\":\"" + file + "\",\"dryRun\":false,\"nodes\":2,\"bytes\":1,")
                 .contains(
-                        "{\"dryRun\":false,\"created\":2,\"replaced\":0,\"same\":0,\"ephemerals\":0,\"refused\":0,\"unanswered\":0,\"numbersMayRepeat\":false}\n");
+                        "{\"dryRun\":false,\"created\":2,\"replaced\":0,\"same\":0,\"ephemerals\":0,\"refused\":0,\"unanswered\":0,\"numbersMayRepeat\":false,\"removed\":0,\"spared\":0,\"atomic\":true}\n");
     }
 
     @Test

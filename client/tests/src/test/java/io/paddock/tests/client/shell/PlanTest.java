@@ -569,6 +569,19 @@ class PlanTest {
             assertThat(tree("/app")).contains("/app/gone=", "/app/last=");
         }
 
+        @ParameterizedTest(name = "{0} znodes")
+        @ValueSource(ints = {1, 5_000})
+        void aPlanJustBelowTheLimitIsOneTransaction(int children) throws Exception {
+            List<String> znodes = new ArrayList<>(List.of("/=" + "x".repeat(999_000 - 170 * children)));
+            for (int i = 0; i < children; i++) {
+                znodes.add("/" + i + "=");
+            }
+            write(znodes.toArray(String[]::new));
+            assertThat(run("import --json FILE").out()).contains("\"created\":" + znodes.size(), "\"atomic\":true");
+            assertThat(client.exists("/app"))
+                    .hasValueSatisfying(stat -> assertThat(stat.pzxid()).isEqualTo(stat.czxid()));
+        }
+
         @Test
         void aGzippedExportIsReadUnlessItIsCutOff() throws Exception {
             write("/=v");
