@@ -62,7 +62,7 @@ class SlowLinkScenarioTest {
     }
 
     @Test
-    void writesThatTakeLongerThanTheLimitGoOneByOne() {
+    void writesThatTakeLongerThanTheLimitSlowNobodyElse() {
         start(3, 0);
         links(new Conditions(SLOW, 0, List.of(3L), 4 * WRITE_BYTES, 12))
                 .limitLinks()
@@ -70,20 +70,34 @@ class SlowLinkScenarioTest {
     }
 
     @Test
-    void aQueueInTheOtherDirectionIsNotTakenForALongRoundTrip() {
-        start(3, 0);
-        stage.peer(2).kill("maintenance");
-        ClientSession writer = clients.connect(3);
-        clients.network().limitLinksOf(3, SLOW);
-        // For 0.9 s, the responses to the leader's heartbeats wait behind this write, which the leader refuses.
-        clients.connect(1).send(new SetData(Path.of("/missing"), new byte[9 * WRITE_BYTES], -1));
-        stage.pass(300);
-        for (int i = 0; i < 8; i++) {
-            writer.send(new SetData(A, new byte[4 * WRITE_BYTES], -1));
+    void aHeartbeatAtTheEndOfALongWriteDoesNotOpenTheWindow() {
+        startSlow();
+        requireOneByOne(clients.connect(3), 24, 50_000);
+    }
+
+    /** The previous write may still wait for its fsync when the next one leaves. */
+    private void requireOneByOne(ClientSession writer, int writes, int bytes) {
+        for (int i = 0; i < writes; i++) {
+            writer.send(new SetData(A, new byte[bytes], -1));
         }
-        for (int ms = 0; ms < 2_000; ms += 10) {
-            stage.pass(10);
+        stage.await("all writes are done", () -> {
             assertThat(stage.peer(3).outstanding()).isLessThanOrEqualTo(2);
+            return writer.unanswered() == 0;
+        });
+    }
+
+    @Test
+    void aQueueInTheOtherDirectionIsNotTakenForALongRoundTrip() {
+        for (int phaseMs = 0; phaseMs < 200; phaseMs += 40) {
+            startSlow();
+            stage.peer(2).kill("maintenance");
+            ClientSession writer = clients.connect(3);
+            ClientSession atFollower = clients.connect(1);
+            stage.pass(400 + phaseMs);
+            // The responses to the leader's heartbeats wait behind this write. It fails, so its proposal is short.
+            atFollower.send(new SetData(Path.of("/missing"), new byte[4 * WRITE_BYTES], -1));
+            awaitResponses(atFollower);
+            requireOneByOne(writer, 5, 34_000);
         }
     }
 
