@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * else. The limits depend on the time that the link needs for one write, and not on the writers' backlog.
  *
  * <ul>
- *   <li>An idle client of each server gets the responses to its pings, and keeps its connection.
+ *   <li>An idle client of each server gets the responses to its pings at once, and keeps its connection.
  *   <li>There is no election.
  *   <li>A dead client's session expires in time.
  *   <li>A client can open a session and reconnect at each server.
@@ -168,8 +168,9 @@ final class BusyLinks {
         }
     }
 
+    /** A random run can delay the ping's packet and the event loop. */
     private long mutedMs() {
-        return commitMs();
+        return world.workload().isDisturbed() ? 700 : 50;
     }
 
     /** The longest wait in one queue, and the way. */

@@ -154,6 +154,7 @@ class SlowLinkScenarioTest {
     @Test
     void aRoundTripThatGrowsIsNotTakenForAQueue() {
         start(3, 0);
+        stage.peer(1).kill("maintenance");
         BusyLinks links = links(new Conditions(FAST, 25, List.of(3L), WRITE_BYTES, 16));
         links.limitLinks().startWriters();
         stage.pass(300);
@@ -180,6 +181,49 @@ class SlowLinkScenarioTest {
         stage.peer(2).pause(5_000);
         sendBacklog(writer);
         assertThat(msUntil(() -> awaitResponses(writer))).isLessThan(200);
+    }
+
+    @Test
+    void aFollowerThatHangsUnderLoadDoesNotStopAHealthyQuorum() {
+        start(3, 0);
+        BusyLinks links =
+                links(new Conditions(FAST, 10, List.of(3L), WRITE_BYTES, 2)).limitLinks();
+        stage.pass(500);
+        links.startWriters();
+        long before = writesWithin(links, 1_500);
+        stage.peer(1).pause(5_000);
+        assertThat(writesWithin(links, 1_500)).isGreaterThan(before * 8 / 10);
+    }
+
+    @Test
+    void aSlightlySlowerFollowerDoesNotFallBehindASaturatedQuorum() {
+        for (int writeBytes : List.of(WRITE_BYTES / 4, 4 * WRITE_BYTES)) {
+            start(3, 0);
+            BusyLinks links = links(new Conditions(2 * SLOW, 0, List.of(3L), writeBytes, 2_000_000 / writeBytes));
+            links.limitLinks();
+            clients.network().limit(3, 1, 2 * SLOW * 3 / 4);
+            links.run();
+        }
+    }
+
+    @Test
+    void aMuchSlowerFollowerDoesNotSlowASaturatedQuorum() {
+        start(3, 0);
+        BusyLinks links = links(new Conditions(10 * SLOW, 0, List.of(3L), 5 * WRITE_BYTES, 10))
+                .limitLinks();
+        clients.network().limit(3, 1, SLOW);
+        links.startWriters();
+        stage.pass(1_000);
+        assertThat(writesWithin(links, 1_000)).isGreaterThanOrEqualTo(18);
+    }
+
+    @Test
+    void aHungFollowerStopsASaturatedQuorumOnlyBriefly() {
+        startSlow();
+        ClientSession writer = clients.connect(3);
+        stage.peer(1).pause(9_000);
+        sendBacklog(writer);
+        assertThat(msUntil(() -> awaitResponses(writer))).isLessThan(4_000 + 2_000);
     }
 
     @Test

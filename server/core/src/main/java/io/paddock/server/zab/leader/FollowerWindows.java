@@ -4,13 +4,14 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.peer.LinkWindow;
 import io.paddock.server.zab.wire.QuorumPacket;
+import java.util.function.Predicate;
 
 /**
  * Keeps a leader from queueing more proposals than the connections to a quorum deliver in a short time (decision 0052). Each follower that
  * serves has a {@link LinkWindow}. The probes are PINGs, which ZooKeeper's followers answer too.
  *
- * <p>A follower that the quorum does not need gets every proposal although its window is full. So a slow minority falls behind, and
- * slows nobody else.
+ * <p>A follower that a quorum {@linkplain LinkWindow#outpaces outpaces} gets every proposal although its window is full. So a slow minority
+ * falls behind, and slows nobody else. But saturated links are never exactly equal, and the slightly slower ones must not fall behind for ever.
  *
  * <p>Owned by the replica thread.
  */
@@ -18,6 +19,9 @@ public final class FollowerWindows {
 
     private final Self self;
     private final Learners learners;
+
+    /** The time of the latest heartbeat. */
+    private long latestMs;
 
     public FollowerWindows(Self self, Learners learners) {
         this.self = self;
@@ -27,17 +31,17 @@ public final class FollowerWindows {
     /** Whether a client's write may be proposed. */
     public boolean haveRoom() {
         for (Learner learner : learners.all()) {
-            if (learner.window().isFull()) {
-                return learners.deciders(self.quorums()).isQuorum(this::hasRoom);
+            if (learner.window().isFull() && !mayFallBehind(learner.window())) {
+                return false;
             }
         }
         return true;
     }
 
-    private boolean hasRoom(long sid) {
-        return sid == self.sid()
-                || learners.follows(
-                        sid, learner -> hasWindow(learner) && !learner.window().isFull());
+    private boolean mayFallBehind(LinkWindow full) {
+        Predicate<Learner> isAhead = other ->
+                hasWindow(other) && !other.window().isFull() && other.window().outpaces(full, latestMs);
+        return learners.deciders(self.quorums()).isQuorum(sid -> sid == self.sid() || learners.follows(sid, isAhead));
     }
 
     /** A learner responds to PINGs only while it serves. */
@@ -58,6 +62,7 @@ public final class FollowerWindows {
 
     /** Every learner has just been sent a heartbeat. */
     public void onHeartbeat(long nowMs) {
+        latestMs = nowMs;
         for (Learner learner : learners.all()) {
             if (hasWindow(learner)) {
                 learner.window().onProbeSent(learner.pings().sent(), nowMs);

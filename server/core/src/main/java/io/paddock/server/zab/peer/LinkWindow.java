@@ -34,6 +34,7 @@ public final class LinkWindow {
 
     private final long queueMs;
     private final long validMs;
+    private final long overdueMs;
     private final ArrayDeque<Probe> probes = new ArrayDeque<>();
 
     private long sentBytes;
@@ -46,6 +47,8 @@ public final class LinkWindow {
     private long baseMs = UNKNOWN;
     private long lastResponseMs;
     private long lastRoundTripMs;
+    /** How long the last probe behind a substantial amount of writes was queued. */
+    private long busyQueuedMs;
 
     /**
      * True if even the smallest window takes too long. Either the connection is very slow or its round trip has grown, and only a probe on
@@ -55,11 +58,23 @@ public final class LinkWindow {
 
     public LinkWindow(ZabOptions options) {
         this.queueMs = options.queueMs();
+        this.overdueMs = options.confirmationTimeoutMs();
         this.validMs = options.syncLimitMs();
     }
 
     public boolean isFull() {
         return draining ? inFlightBytes() > 0 : inFlightBytes() >= windowBytes;
+    }
+
+    /**
+     * Whether this connection is clearly better than that one: it has bandwidth to spare, it has more than twice the bandwidth, or the other
+     * has stalled or is far behind.
+     */
+    public boolean outpaces(LinkWindow other, long nowMs) {
+        long otherQueuedMs = other.probes.isEmpty() ? 0 : nowMs - other.probes.peek().sentMs - other.baseMs;
+        return busyQueuedMs <= queueMs / GROWTH
+                || windowBytes > 2 * other.windowBytes
+                || otherQueuedMs > overdueMs + 2 * busyQueuedMs;
     }
 
     private long inFlightBytes() {
@@ -123,6 +138,7 @@ public final class LinkWindow {
             baseMs = ownMs;
         }
         long queuedMs = roundTripMs - baseMs;
+        busyQueuedMs = bytes >= BYTES_MIN / 2 ? queuedMs : busyQueuedMs;
         long fitsBytes = queuedMs <= queueMs / GROWTH ? GROWTH * bytes : bytes * (baseMs + queueMs) / roundTripMs;
         // A window that the writers have not needed for long says nothing about the connection any more.
         if (wasLate || fitsBytes >= windowBytes || nowMs - measuredMs > validMs) {
