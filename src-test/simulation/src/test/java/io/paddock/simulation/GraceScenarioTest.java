@@ -55,6 +55,17 @@ class GraceScenarioTest {
         requireIdleClientsOutlastAStall(1, 2, 3);
     }
 
+    @Test
+    void aNewConnectionOutlastsAStallBeforeItsFirstPing() {
+        start(3, 0, Variant.USUAL);
+        stage.pass(1_000);
+        ClientSession moved = clients.connect(2, IDLE_TIMEOUT_MS);
+        clients.move(moved, 1);
+        List<ClientSession> idle = List.of(pingingRarely(moved), pingingRarely(clients.connect(1, IDLE_TIMEOUT_MS)));
+        stage.pass(1_000);
+        requireConnectedThroughAStall(idle, 1, 2, 3);
+    }
+
     // The price.
 
     @Test
@@ -299,6 +310,10 @@ class GraceScenarioTest {
             stage.pass(100);
         }
         stage.pass(IDLE_TIMEOUT_MS);
+        requireConnectedThroughAStall(idle, sids);
+    }
+
+    private void requireConnectedThroughAStall(List<ClientSession> idle, long... sids) {
         for (long sid : sids) {
             stage.isolate(sid);
         }

@@ -253,7 +253,10 @@ class RecoveryEndScenarioTest extends RecoveryFixture {
         for (SimPeer peer : peers) {
             disaster.restore(peer, backup, Disaster.NO_CRASH);
         }
-        restartWith(USUAL, 1, 2, 3);
+        // The witness knows of no restore, and needs the former voter's promise in the next election.
+        restartWith(USUAL, 1, 3);
+        stage.leaderOf(1, 3);
+        restartWith(USUAL, 2);
         requireAllRecovered();
 
         assertThat(peers).noneMatch(peer -> peer.storage().hasVotersFile());

@@ -10,6 +10,7 @@ import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Ping;
+import io.paddock.server.zab.ages.Grace;
 import io.paddock.server.zab.peer.ZabOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,10 +40,8 @@ class SessionTrustScenarioTest {
     @Test
     void aHoldAllowsAnIdleClientNoTimeForConfirmation() {
         start(3);
-        ClientSession client = clients.connect(1, TIMEOUT_MS);
-        stage.pass(500);
-        client.send(new Ping());
-        stage.pass(TIMEOUT_MS - 400);
+        ClientSession client = clients.connect(1, IDLE_TIMEOUT_MS);
+        stage.pass(Grace.periodMs(IDLE_TIMEOUT_MS) - 200);
         clients.cutOff(1);
         requireNoTrustAtExpiry(clients.pinging(client));
     }
@@ -167,9 +166,9 @@ class SessionTrustScenarioTest {
     @Test
     void withheldResponsesFollowSoonAfterTheHold() {
         startWithDefaultTickTime();
-        // A connection has no grace period before its first request is confirmed.
-        ClientSession client = clients.connect(1, TIMEOUT_MS);
-        stage.pass(600);
+        // The grace period ends before the hold begins.
+        ClientSession client = clients.connect(1, IDLE_TIMEOUT_MS);
+        stage.pass(Grace.periodMs(IDLE_TIMEOUT_MS) - 700);
         stage.peer(3).pause(3_000);
         clients.awaitHold(1);
         List<Response> responses = new ArrayList<>();

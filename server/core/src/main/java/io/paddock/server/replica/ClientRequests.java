@@ -151,6 +151,9 @@ public final class ClientRequests {
             attachments.attach(id, connection, timeoutMs);
         } else if (serving != Serving.NOBODY && !hold.refusesSessions()) {
             serving.resumeSession(attachments.beginResumption(id, connection, timeoutMs));
+            if (serving.usesMarkers()) {
+                onTouched(id, time.nowMs()); // Its confirmation starts the first grace period.
+            }
         } else if (readOnly || hold.refusesSessions()) {
             // Only a leader knows whether the session has expired.
             stream.opened(SessionOpened.elsewhere(connection, id));
@@ -205,6 +208,9 @@ public final class ClientRequests {
             // The client could not ping while it waited, so the creation counts as activity. Only the client's own
             // server reports this activity, because a late report from another server would prolong a dead session.
             serving.touched(id, time.nowMs());
+            if (serving.usesMarkers()) {
+                attachments.onActive(id, time.nowMs()); // Its confirmation starts the first grace period.
+            }
         } else if (type == OpCode.CLOSE_SESSION) {
             stream.closed(id);
             serving.onSessionClosed(id);

@@ -23,7 +23,7 @@ public final class Attachment {
     private long confirmedMs;
     /** The end of the latest grace period. */
     private long graceEndMs = Long.MIN_VALUE;
-    /** When the client will have been silent for a grace period. A report after that time lets the leader ignore that period. */
+    /** The grace period holds a silent client only until then, because the leader need not wait for it after a report without the session. */
     private long silentAtMs = Long.MIN_VALUE;
 
     private boolean revoked;
@@ -102,15 +102,19 @@ public final class Attachment {
     /** Starts a grace period of {@code periodMs} at confirmed activity. */
     public void onGranted(long activeMs, long periodMs) {
         graceEndMs = Math.max(graceEndMs, activeMs + periodMs);
-        silentAtMs = Math.max(silentAtMs, activeMs + periodMs);
+        postponeSilence(activeMs, periodMs);
         lease.extendTo(graceEndMs);
     }
 
     /** Records activity that is not confirmed yet. */
     public void onActive(long activeMs, long periodMs, long nowMs) {
         if (nowMs < silentAtMs) {
-            silentAtMs = Math.max(silentAtMs, activeMs + periodMs);
+            postponeSilence(activeMs, periodMs);
         }
+    }
+
+    private void postponeSilence(long activeMs, long periodMs) {
+        silentAtMs = Math.max(silentAtMs, activeMs + Math.min(periodMs, 2L * timeoutMs / 3));
     }
 
     /**
