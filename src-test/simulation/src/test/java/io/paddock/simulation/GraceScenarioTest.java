@@ -60,7 +60,8 @@ class GraceScenarioTest {
         start(3, 0, Variant.USUAL);
         stage.pass(1_000);
         ClientSession moved = clients.connect(2, IDLE_TIMEOUT_MS);
-        clients.move(moved, 1);
+        moved.abandon();
+        clients.reconnect(moved, 1);
         List<ClientSession> idle = List.of(pingingRarely(moved), pingingRarely(clients.connect(1, IDLE_TIMEOUT_MS)));
         stage.pass(1_000);
         requireConnectedThroughAStall(idle, 1, 2, 3);

@@ -111,7 +111,7 @@ class HoldDeadlineScenarioTest {
         clients.network().cut(1, 3);
         stage.pass(200);
         clients.cutOff(1);
-        requireMarginBeforeExpiry(client);
+        requireMarginBeforeExpiry(clients.pinging(client));
     }
 
     /** The leader has a quorum and gets the reports, but it has already proposed the expiry. */
