@@ -495,7 +495,7 @@ case $action in
   print-cmd)
     (require_root_only_data "$config" 2>/dev/null && offer_folders)
     printf '%q ' "${command[@]}" "${main[@]}"
-    printf '>> %q 2>&1 < /dev/null\n' "$out_file"
+    printf '> %q 2>&1 < /dev/null\n' "$out_file"
     ;;
   stop)
     stop

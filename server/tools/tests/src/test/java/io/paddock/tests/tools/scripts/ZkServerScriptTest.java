@@ -63,7 +63,7 @@ class ZkServerScriptTest extends WithOneServer {
         paddock.zkServer("stop", config).expectExit(0);
 
         assertThat(Files.readString(out)).contains("Stopped").doesNotContain("\0");
-        assertThat(paddock.zkServer("print-cmd", config).out()).contains(" >> ");
+        assertThat(paddock.zkServer("print-cmd", config).out()).contains(" > ");
     }
 
     @Test
