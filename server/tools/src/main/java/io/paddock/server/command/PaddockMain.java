@@ -129,19 +129,17 @@ public final class PaddockMain {
     /** Returns a parser with all subcommands registered. */
     public static CommandLine parser() {
         CommandLine parser = new CommandLine(new PaddockMain());
-        COMMANDS.forEach(parser::addSubcommand);
+        // picocli applies a modelTransformer only in the constructor, and not to a class that is added later.
+        COMMANDS.forEach(command -> parser.addSubcommand(new CommandLine(command)));
         ScriptCommands.all().forEach(command -> parser.addSubcommand(command.name(), command));
         return configure(parser.addSubcommand(new CompletionCommand()));
     }
 
     /** Returns a parser with only the subcommand that the arguments name, if they name one. Building all would take most of the start time. */
     static CommandLine parserFor(List<String> args) {
-        if (args.equals(List.of("--version"))) {
-            return configure(new CommandLine(new PaddockMain()));
-        }
         for (Class<?> command : COMMANDS) {
             if (args.indexOf(command.getAnnotation(Command.class).name()) == 0) {
-                return configure(new CommandLine(new PaddockMain()).addSubcommand(command));
+                return configure(new CommandLine(new PaddockMain()).addSubcommand(new CommandLine(command)));
             }
         }
         return parser();
@@ -159,6 +157,10 @@ public final class PaddockMain {
 
     private static Exit parseAndRun(Terminal terminal, String[] arguments) throws IOException, InterruptedException {
         List<String> args = new ArrayList<>(List.of(arguments));
+        if (args.equals(List.of("--version"))) { // Needs no parser.
+            terminal.println(Version.summary());
+            return Exit.OK;
+        }
         boolean isHelpCommand = args.indexOf("help") == 0;
         if (isHelpCommand) {
             args.add("--" + args.remove(0));

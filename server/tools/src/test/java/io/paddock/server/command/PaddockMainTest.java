@@ -102,7 +102,6 @@ class PaddockMainTest {
     void aCallBuildsOnlyTheSubcommandThatItNames() {
         assertThat(PaddockMain.parserFor(List.of("status", "--json")).getSubcommands())
                 .containsOnlyKeys("status");
-        assertThat(PaddockMain.parserFor(List.of("--version")).getSubcommands()).isEmpty();
         assertThat(PaddockMain.parserFor(List.of("--help", "status")).getSubcommands())
                 .containsKeys("status", "shell");
     }
