@@ -66,7 +66,10 @@ public final class CommandTable {
         int least = TYPOS_MAX + 1;
         for (String name : commands.keySet()) {
             int typos = typed.equalsIgnoreCase(name) ? 0 : Spelling.distance(typed, name);
-            if (typos < least) {
+            // Every short word is near to cp and mv, and a wrong guess at those would change data.
+            boolean tooShort =
+                    name.length() <= TYPOS_MAX && commands.get(name).spec().isOurs();
+            if (typos < least && (typos == 0 || !tooShort)) {
                 nearest = name;
                 least = typos;
             }
