@@ -17,6 +17,7 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.SetData;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.ReserveFile;
@@ -614,6 +615,33 @@ class DiskPolicyScenarioTest {
         deleteAll();
         stage.leaderOf(1, 2, 3);
         requireCreateSucceeds();
+    }
+
+    @Test
+    void theCopyOfDivergedTransactionsLeavesSpaceForTheLeadersSnapshot() {
+        stage = ClientStage.stage(3, 0, Variant.USUAL);
+        server = stage.peer(3);
+        disk = new SmallDisk(server, DISK_BYTES, RETAIN);
+        clients = new ClientStage(stage);
+        writer = newWriter(8_000, 2);
+        write(LEAK, 300 * KB);
+        writer.stop();
+        ClientSession client = clients.connect(3);
+        stage.isolate(3);
+        client.send(new SetData(ClientStage.A, new byte[30_000], -1));
+        stage.await(
+                "the leader logs the write",
+                () -> server.durable().zxid > server.tree().lastZxid());
+        clients.network().breakLinksOf(3);
+        clients.replaceLeader(1, 2);
+        stage.mend();
+
+        disk.leaveFree(280 * KB); // The snapshot fits only with a part of the reserve file.
+        server.boot();
+        SimProcess process = server.process();
+        stage.leaderOf(1, 2, 3);
+        assertThat(server.process()).isSameAs(process);
+        assertThat(server.storage().files()).contains("paddock.diverged-1-log");
     }
 
     /** Each start finds a smaller reserve file, so the follower may fill more of the disk each time. */

@@ -53,6 +53,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongSupplier;
 import java.util.zip.CRC32;
 
 /** What the log thread of a peer does: production files on a simulated disk, one batch after the other. */
@@ -633,7 +634,9 @@ final class SimStorage {
     }
 
     void saveDiverged(long afterZxid) {
-        add(() -> keeper.saveDiverged(afterZxid, () -> {}));
+        LongSupplier promisedBytes =
+                policy == null ? () -> 0 : policy.learnerSpace().promisedBytes();
+        add(() -> keeper.saveDiverged(afterZxid, promisedBytes, () -> {}));
     }
 
     void truncate(long zxid, GhostNode node, boolean reload) {

@@ -151,7 +151,7 @@ final class MemberStorage {
     }
 
     void saveDiverged(long afterZxid) {
-        files.saveDiverged(afterZxid, this::onProgress);
+        files.saveDiverged(afterZxid, diskSpace.promisedBytes(), this::onProgress);
     }
 
     /** Replaces the history with the replica's own tree. */

@@ -9,7 +9,10 @@ import io.paddock.server.zab.history.History;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Keeps a follower or observer from accepting more data than fits on its disk. A failed write would terminate this process, although the
@@ -35,6 +38,8 @@ public final class LearnerSpace {
      * data files.
      */
     private volatile boolean hasDraft;
+
+    private volatile Supplier<Path> draft = ReceivedSnapshot.NO_DRAFT;
 
     /** The bytes that were received but not yet passed to the log, for example during a truncation. */
     private long heldBytes;
@@ -78,6 +83,14 @@ public final class LearnerSpace {
     public void onConnected() {
         snapshotBytes = 0;
         heldBytes = 0;
+        draft = ReceivedSnapshot.NO_DRAFT;
+    }
+
+    /** Supplies the space that the received snapshot still needs on the log's file system. The supplier waits for the draft's fsync. */
+    public LongSupplier promisedBytes() {
+        long bytes = snapshotBytes;
+        Supplier<Path> file = draft;
+        return () -> file.get() == null ? bytes : 0;
     }
 
     /**
@@ -99,6 +112,7 @@ public final class LearnerSpace {
             // The file may still have to be written.
             space.data().reserveFile().releaseFor(space.fileBytesOf(limited.bytes));
             hasDraft = !skipsDraft;
+            draft = received.draft();
             snapshotBytes = space.isShared() ? space.fileBytesOf(limited.bytes) : 0;
             return received;
         };

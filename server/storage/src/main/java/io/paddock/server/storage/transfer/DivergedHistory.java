@@ -62,13 +62,17 @@ final class DivergedHistory {
         this.afterZxid = afterZxid;
     }
 
-    /** Writes the copy. A failure is only logged, so that this server can still join its ensemble. */
-    void save() {
+    /**
+     * Writes the copy. A failure is only logged, so that this server can still join its ensemble.
+     *
+     * @param promisedBytes the part of the free space that the leader's snapshot is about to take
+     */
+    void save(long promisedBytes) {
         String problem;
         try {
             NavigableMap<Long, List<Path>> earlier = listCopies();
             String name = PREFIX + (earlier.isEmpty() ? 1 : earlier.lastKey() + 1) + "-";
-            bytesLeft = disk.freeBytes(directories.logs()) / FREE_SPACE_DIVISOR;
+            bytesLeft = Math.max(0, disk.freeBytes(directories.logs()) - promisedBytes) / FREE_SPACE_DIVISOR;
             copySnapshot(name);
             copyLog(directories.logs().resolve(name + "log"));
             removeOldest(earlier);

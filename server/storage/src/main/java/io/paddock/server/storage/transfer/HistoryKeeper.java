@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -262,14 +263,19 @@ public final class HistoryKeeper {
         }
     }
 
-    /** Saves a copy of the history after that zxid. No transactions may be in flight to the log. */
-    public void saveDiverged(long afterZxid, Runnable onProgress) {
+    /**
+     * Saves a copy of the history after that zxid. No transactions may be in flight to the log.
+     *
+     * @param promisedBytes supplies the free space that the copy must not count on
+     */
+    public void saveDiverged(long afterZxid, LongSupplier promisedBytes, Runnable onProgress) {
         if (standalone != null && afterZxid < standalone.lastZxid()) {
             return; // The transactions stay in the log.
         }
         logThread.accept(log -> {
+            long promised = promisedBytes.getAsLong();
             synchronized (lock) {
-                new DivergedHistory(disk, directories, afterZxid, onProgress).save();
+                new DivergedHistory(disk, directories, afterZxid, onProgress).save(promised);
             }
             return log;
         });

@@ -109,6 +109,6 @@ class DivergedHistoryTest {
     }
 
     private void save(long afterZxid) {
-        new DivergedHistory(disk, new DataDirs(Records.LOGS, Records.LOGS), afterZxid, () -> {}).save();
+        new DivergedHistory(disk, new DataDirs(Records.LOGS, Records.LOGS), afterZxid, () -> {}).save(0);
     }
 }
