@@ -152,6 +152,52 @@ class SlowLinkScenarioTest {
     }
 
     @Test
+    void aShortPauseDoesNotSlowTheNextBurst() {
+        for (long sid : List.of(1L, 3L)) {
+            start(3, 0);
+            stage.peer(2).kill("maintenance");
+            clients.network().lengthen(25);
+            stage.pass(1_000);
+            ClientSession writer = clients.connect(sid);
+            msForBacklog(writer);
+            msForBacklog(writer);
+            long beforeMs = msForBacklog(writer);
+            stage.peer(sid == 1 ? 3 : 1).pause(400);
+            stage.pass(1_000);
+            assertThat(msForBacklog(writer)).isLessThan(beforeMs + 25);
+        }
+    }
+
+    private long msForBacklog(ClientSession writer) {
+        sendBacklog(writer);
+        return msUntil(() -> awaitResponses(writer));
+    }
+
+    @Test
+    void recurringPausesAreNotTakenForAQueue() {
+        for (long sid : List.of(1L, 3L)) {
+            assertThat(writesBetweenPauses(sid, WRITE_BYTES)).isGreaterThan(writesBetweenPauses(sid, 1) * 95 / 100);
+        }
+    }
+
+    /** The servers pause in turn, as on a busy machine. */
+    private long writesBetweenPauses(long sid, int writeBytes) {
+        start(3, 0);
+        stage.peer(2).kill("maintenance");
+        BusyLinks links =
+                links(new Conditions(FAST, 25, List.of(sid), writeBytes, 16)).limitLinks();
+        stage.pass(1_000);
+        links.startWriters();
+        stage.pass(500);
+        long writes = 0;
+        for (int pause = 0; pause < 10; pause++) {
+            stage.peer(pause % 2 == 0 ? 1 : 3).pause(300);
+            writes += writesWithin(links, 530);
+        }
+        return writes;
+    }
+
+    @Test
     void aRoundTripThatGrowsIsNotTakenForAQueue() {
         start(3, 0);
         stage.peer(1).kill("maintenance");

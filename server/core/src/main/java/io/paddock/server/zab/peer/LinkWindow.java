@@ -11,6 +11,8 @@ import java.util.ArrayDeque;
  * round trip, and whatever a later probe takes longer is queueing. The window is what the connection delivers in the base round trip plus
  * the allowed queueing time.
  *
+ * <p>A pause of either server also delays probes, but only once. So the window shrinks only if the probes stay late.
+ *
  * <p>Owned by the replica thread.
  */
 public final class LinkWindow {
@@ -47,6 +49,8 @@ public final class LinkWindow {
     private long baseMs = UNKNOWN;
     private long lastResponseMs;
     private long lastRoundTripMs;
+    /** All probes since this time have been late; {@link Long#MAX_VALUE} if the last one was on time. */
+    private long lateSinceMs = Long.MAX_VALUE;
     /** How long the last probe behind a substantial amount of writes was queued. */
     private long busyQueuedMs;
 
@@ -133,6 +137,8 @@ public final class LinkWindow {
         lastRoundTripMs = ownMs;
 
         boolean wasLate = roundTripMs > baseMs + queueMs;
+        lateSinceMs = wasLate ? Math.min(lateSinceMs, probe.sentMs) : Long.MAX_VALUE;
+        boolean staysLate = nowMs - lateSinceMs > overdueMs / 2;
         boolean wasAlone = bytes == 0 && receivedBytes - probe.receivedBytes <= QUIET_BYTES_MAX;
         if (wasAlone || baseMs == UNKNOWN || ownMs < baseMs) {
             baseMs = ownMs;
@@ -141,10 +147,10 @@ public final class LinkWindow {
         busyQueuedMs = bytes >= BYTES_MIN / 2 ? queuedMs : busyQueuedMs;
         long fitsBytes = queuedMs <= queueMs / GROWTH ? GROWTH * bytes : bytes * (baseMs + queueMs) / roundTripMs;
         // A window that the writers have not needed for long says nothing about the connection any more.
-        if (wasLate || fitsBytes >= windowBytes || nowMs - measuredMs > validMs) {
+        if (staysLate || fitsBytes >= windowBytes || (!wasLate && nowMs - measuredMs > validMs)) {
             windowBytes = Math.max(BYTES_MIN, fitsBytes);
             measuredMs = nowMs;
         }
-        draining = queuedMs > queueMs && (draining || (bytes >= BYTES_MIN && fitsBytes < BYTES_MIN));
+        draining = queuedMs > queueMs && (draining || (staysLate && bytes >= BYTES_MIN && fitsBytes < BYTES_MIN));
     }
 }
