@@ -36,7 +36,7 @@
 #define GRACE_LATE_ADMISSION    22
 #define GRACE_LATE_RECONFIG     23
 #define GRACE_NO_AGES_TO_OLDER  24
-#define GRACE_WAIT_LAPSES       25
+#define GRACE_OFFER_IS_PROMISED 25
 #define GRACE_ROLLING_ROLLBACK  26
 #define rule(r) (without != r)
 
@@ -302,6 +302,14 @@ inline gFollow(v, l) {
   meet(l, v, g[v].isOlder)
 }
 
+/* A leader has promised the epoch that it offers, and v waits only for an epoch that is new to it. */
+inline offer(l, v) {
+  if
+  :: g[l].promised <= g[v].promised && rule(GRACE_OFFER_IS_PROMISED) -> gLeave(l); g[l].promised = min(g[v].promised, epoch) + 1
+  :: else
+  fi
+}
+
 inline gLead(l) {
   gLeave(l);
   epoch++;
@@ -364,7 +372,7 @@ inline gCheck() {
   G_STEP(g[l].leads && g[v].promised <= g[l].promised && (g[v].promised == g[l].promised || mayFollow(v, l)), \
     "%d connects to %d\n", v, l, gFollow(v, l)) \
   G_STEP(g[l].isOlder && g[v].isBound && g[v].wait == STOPPED, "%d begins to wait for the older leader %d\n", v, l, \
-    gLeave(v); g[v].wait = RUNNING) \
+    offer(l, v); gLeave(v); g[v].wait = RUNNING) \
   G_STEP(has(g[l].followers, v) && g[v].isAway && (!g[l].hasGranted || !rule(GRACE_LATE_ADMISSION)), "%d serves under %d\n", v, l, \
     g[v].isAway = 0)
 
@@ -391,7 +399,6 @@ inline gTime() {
   sinceReported = (hasReporter -> sinceReported + 1 : 0);
   for (i : 0 .. 2) {
     advance(g[i].wait);
-    if :: !g[0].isOlder && !g[1].isOlder && !g[2].isOlder && rule(GRACE_WAIT_LAPSES) -> g[i].wait = STOPPED :: else fi;
     advance(g[i].runOut);
     g[i].count = (g[i].leads && g[i].isOlder && activeIn && g[i].promised > activeIn -> min(g[i].count + 1, END) : 0)
   }

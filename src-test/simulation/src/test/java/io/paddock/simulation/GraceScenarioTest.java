@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.Reconfig;
+import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.ages.Grace;
 import io.paddock.server.zab.peer.ZabOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -212,6 +214,45 @@ class GraceScenarioTest {
         if (!stage.peer(2).leads()) {
             throw new Broken("L1", "server 1 waits although no grace period is left");
         }
+    }
+
+    /** The partition stands for the backoff of a leader that got no quorum, and for the next election. */
+    @Test
+    void aVoterWaitsOnlyOnceForAnOlderLeaderWithAShortInitLimit() {
+        stage = Stage.of(Members.majority(3, 0), 0, Variant.USUAL, ZabOptions.of(200, 10, 5));
+        stage.boot(1, 2, 3);
+        stage.leaderOf(1, 2, 3);
+        stage.peer(3).kill("test");
+        rollBack(2);
+        SimPeer older = stage.peer(2);
+        stage.await("server 2 is elected", () -> older.replicaRole() instanceof Establishing);
+        stage.await("server 2 gives up", () -> !(older.replicaRole() instanceof Establishing));
+        assertThat(older.leads()).isFalse();
+        stage.isolate(2);
+        stage.pass(3 * Grace.EXTRA_MS_MAX);
+        stage.mend();
+        stage.await("server 2 is elected again", () -> older.replicaRole() instanceof Establishing);
+        stage.await("the attempt ends", () -> !(older.replicaRole() instanceof Establishing));
+        if (!older.leads()) {
+            throw new Broken("L1", "server 1 waits again, for longer than the initLimit of its leader");
+        }
+    }
+
+    @Test
+    void aVoterWaitsAgainAfterItHasFollowedAnUpgradedLeader() {
+        start(3, 0, Variant.USUAL);
+        stage.peer(3).kill("test");
+        rollBack(2);
+        stage.leaderOf(1, 2);
+        upgrade(2);
+        upgrade(3);
+        long leader = stage.leaderOf(1, 2, 3).sid();
+        assertThat(leader).isNotEqualTo(1);
+        stage.pass(2 * Grace.EXTRA_MS_MAX);
+        ClientSession client = busyClientAt(leader);
+        stage.isolate(leader);
+        rollBack(leader == 2 ? 3 : 2);
+        requireNoTrustAtExpiry(client);
     }
 
     /** Server 1 is released because of the joining server 4, and is cut off before that server leaves. */

@@ -6,20 +6,24 @@ package io.paddock.server.zab.ages;
  * start by {@link Grace#EXTRA_MS_MAX}.
  *
  * <p>The wait begins when the voter meets the older leader, not when it lost its own leader. Other voters may have confirmed activity since
- * then, and one of them may have become that older leader by a rollback. For the same reason, the wait lapses when no older leader has asked
- * for that long: the servers may have been upgraded since.
+ * then, and one of them may have become that older leader by a rollback.
+ *
+ * <p>The voter waits only once, because a leader with a short {@code initLimit} gives up first and asks again much later. That leader has
+ * promised the epoch that it offered, so even after an upgrade it cannot help the earlier leader to confirm activity. A later leader grants
+ * nothing before it has bound this voter again.
  *
  * <p>Owned by the replica thread.
  */
 public final class GracePromise {
+    private static final long NOT_BEGUN = Long.MAX_VALUE;
+
     private boolean bound;
-    private long waitEndsMs;
-    private long waitLapsesMs = Long.MIN_VALUE;
+    private long waitEndsMs = NOT_BEGUN;
 
     /** Call also at the start of a server that has had a leader, because the promise is not on disk. */
     public void bind() {
         bound = true;
-        waitLapsesMs = Long.MIN_VALUE;
+        waitEndsMs = NOT_BEGUN;
     }
 
     /** Call only when an older leader could start without harm. */
@@ -31,12 +35,9 @@ public final class GracePromise {
         return bound;
     }
 
-    /** Returns true if this voter may promise an epoch to an older leader. Call on each tick while that leader asks. */
+    /** Returns true if this voter may promise an epoch to an older leader. The first call begins the wait. */
     public boolean allowsOlderLeader(long nowMs) {
-        if (nowMs >= waitLapsesMs) {
-            waitEndsMs = nowMs + Grace.EXTRA_MS_MAX;
-        }
-        waitLapsesMs = nowMs + Grace.EXTRA_MS_MAX;
+        waitEndsMs = Math.min(waitEndsMs, nowMs + Grace.EXTRA_MS_MAX);
         return !bound || nowMs >= waitEndsMs;
     }
 }
