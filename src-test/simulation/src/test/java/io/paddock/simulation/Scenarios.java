@@ -45,6 +45,7 @@ final class Scenarios {
             SessionTrustScenarioTest.class,
             SessionClockScenarioTest.class,
             GraceScenarioTest.class,
+            QuorumReturnScenarioTest.class,
             DiskStallScenarioTest.class,
             FencingScenarioTest.class,
             SlowReconnectScenarioTest.class,

@@ -149,7 +149,7 @@ public final class ClientRequests {
     public void onResumeSession(ClientConnection connection, long id, int timeoutMs) {
         if (!hold.isActive() && locals.tryResume(id, timeoutMs, connection)) {
             attachments.attach(id, connection, timeoutMs);
-        } else if (serving != Serving.NOBODY && !hold.refusesSessions()) {
+        } else if (serving != Serving.NOBODY && (!hold.refusesSessions() || serving.letsReconnectWait(id))) {
             serving.resumeSession(attachments.beginResumption(id, connection, timeoutMs));
             if (serving.usesMarkers()) {
                 onTouched(id, time.nowMs()); // Its confirmation starts the first grace period.

@@ -156,6 +156,8 @@ final class ConnectionHold {
         cutOff = role.isCutOff() && role.leadership() != null;
         if (cutOff && !wasCutOff) {
             prepareForNewLeader(timeoutsMs.get());
+        } else if (cutOff) {
+            attachments.cancelOverdueResumptions();
         }
         boolean hasLeader = role.serves() || role.hasQuorumOfPromises();
         if (isActive() && !hasLeader && releasesClients.getAsBoolean()) {

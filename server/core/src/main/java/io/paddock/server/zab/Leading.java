@@ -33,6 +33,7 @@ import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /**
  * The role of an established leader (specification, quorum protocol 10.1). It passes each event to its components, and returns the next
@@ -61,6 +62,8 @@ public final class Leading implements EnsembleRole {
     private ReportConfirmation confirmation = ReportConfirmation.NONE;
     private ClientSide clients = ClientSide.NOBODY;
     private long nextPingMs;
+    /** Until this time, the leader sends a PING on each tick. */
+    private long frequentPingsUntilMs = Long.MIN_VALUE;
 
     /** Null unless a transfer is in progress. */
     private LeaderTransfer transfer;
@@ -369,11 +372,23 @@ public final class Leading implements EnsembleRole {
         }
         updateCapacity(nowMs, effects);
         catchUps.onTick(nowMs, effects);
-        if (nowMs >= nextPingMs || learners.awaitsFirstConfirmation(nowMs)) {
+        if (hasQuorumReturned(nowMs)) {
+            // Muted connections and reconnects wait for confirmations, which take up to three PINGs.
+            frequentPingsUntilMs = nowMs + self.options().pingMs();
+        }
+        if (nowMs >= nextPingMs || nowMs < frequentPingsUntilMs || learners.awaitsFirstConfirmation(nowMs)) {
             serveSynchronized(nowMs, effects);
             ping(nowMs, effects);
         }
         return self.oracle().exists() ? retryWithOracle(nowMs, effects) : this;
+    }
+
+    /** True if the last confirmation is so old that servers may be muting connections, and a quorum has responded to a recent PING. */
+    private boolean hasQuorumReturned(long nowMs) {
+        long confirmedMs = confirmation.beforeMs();
+        return confirmedMs != SessionReports.NEVER
+                && confirmedMs <= nowMs - self.options().confirmationTimeoutMs()
+                && learners.quorumFollowedAtMs(nowMs) >= nowMs - self.options().heartbeatGapMs();
     }
 
     /**
@@ -541,6 +556,14 @@ public final class Leading implements EnsembleRole {
     /** Whether this leader and the followers that have caught up form one of these quorums. */
     public boolean hasQuorum(Quorums quorums) {
         return quorums.isQuorum(broadcast::isInSync);
+    }
+
+    /** True if the connected followers are a quorum only with this leader. If they are silent, probably no other server can do better. */
+    public boolean isNeededForQuorum() {
+        LongPredicate isConnected = sid -> learners.follower(sid) != null;
+        return !self.oracle().exists()
+                && !self.quorums().isQuorum(isConnected)
+                && self.quorums().isQuorum(sid -> sid == self.sid() || isConnected.test(sid));
     }
 
     /** Returns the ensemble's configuration, including any pending membership change. */

@@ -121,7 +121,7 @@ public final class Attachment {
      * Returns the last time at which this server may send anything on the connection while it may be cut off from the quorum, unless a grace
      * period lasts longer. A client that receives nothing after that time disconnects before its session can expire.
      */
-    private long responseDeadlineMs() {
+    public long responseDeadlineMs() {
         return confirmedMs + timeoutMs / 3;
     }
 

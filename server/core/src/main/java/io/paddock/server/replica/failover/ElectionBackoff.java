@@ -40,8 +40,7 @@ public final class ElectionBackoff {
     /** @param random determines the pauses, so each server needs its own seed */
     public ElectionBackoff(Self self, FastElection election, Random random, long nowMs) {
         // A pause lasts from half to one and a half times its average. While an elected server without a quorum pauses,
-        // the others
-        // must be able to end their own pauses, and to elect another leader.
+        // the others must be able to end their own pauses, and to elect another leader.
         assert ELECTED_PAUSE_MS_MAX / 2 > (PAUSE_MS_MIN << FAILURES_MAX) * 3 / 2;
         assert ELECTED_PAUSE_MS_MIN > election.options().finalizeWaitMs();
         this.self = self;

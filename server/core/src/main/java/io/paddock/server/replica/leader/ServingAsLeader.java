@@ -123,6 +123,12 @@ public final class ServingAsLeader implements Serving {
         submitOwn(Kind.RECONNECT, resumption.sessionId(), 1, () -> resume(resumption));
     }
 
+    /** Only a leader with a quorum may tell a client that its session has expired. */
+    @Override
+    public boolean letsReconnectWait(long id) {
+        return leading.isNeededForQuorum() && sequencer.sessions().isOpen(id);
+    }
+
     private void resume(Resumption resumption) {
         long id = resumption.sessionId();
         if (!sequencer

@@ -129,11 +129,20 @@ public final class Attachments {
 
     /** Cancels all pending reconnects, because the leader is gone and may or may not have proposed their markers. */
     public void cancelResumptions() {
-        for (Attachment attachment : resuming) {
+        cancelResumptionsIf(each -> true);
+    }
+
+    /** Cancels the reconnects that have waited for a third of their timeout, so that their clients have time to try other servers. */
+    public void cancelOverdueResumptions() {
+        cancelResumptionsIf(each -> each.responseDeadlineMs() <= time.nowMs());
+    }
+
+    private void cancelResumptionsIf(Predicate<Attachment> condition) {
+        for (Attachment attachment : resuming.stream().filter(condition).toList()) {
+            resuming.remove(attachment);
             close(attachment, CloseReason.SESSION_MOVED);
             turnAway(attachment);
         }
-        resuming.clear();
     }
 
     /** Closes a connection that still waits for its session, so that the client tries another server. */

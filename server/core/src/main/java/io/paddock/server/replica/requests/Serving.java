@@ -30,6 +30,11 @@ public interface Serving extends ClientSide {
 
     default void resumeSession(Resumption resumption) {}
 
+    /** Whether a reconnect of this session should wait for the quorum's return, although this server is cut off. */
+    default boolean letsReconnectWait(long id) {
+        return false;
+    }
+
     default void touched(long id, long heardMs) {}
 
     /** Whether the leader writes {@code SessionMarker}s and checks fencing tokens. */
