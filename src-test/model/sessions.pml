@@ -369,8 +369,7 @@ inline gCheck() {
 
 #define G_OF_PAIR(l, v) \
   G_STEP(epoch < epochs && (epoch || (l == 0 && v == 1)) && mayFollow(v, l), "%d leads with %d\n", l, v, gLead(l); gFollow(v, l)) \
-  G_STEP(g[l].leads && g[v].promised <= g[l].promised && (g[v].promised == g[l].promised || mayFollow(v, l)), \
-    "%d connects to %d\n", v, l, gFollow(v, l)) \
+  G_STEP(g[l].leads && g[v].promised <= g[l].promised, "%d connects to %d\n", v, l, gFollow(v, l)) \
   G_STEP(g[l].isOlder && g[v].isBound && g[v].wait == STOPPED, "%d begins to wait for the older leader %d\n", v, l, \
     offer(l, v); gLeave(v); g[v].wait = RUNNING) \
   G_STEP(has(g[l].followers, v) && g[v].isAway && (!g[l].hasGranted || !rule(GRACE_LATE_ADMISSION)), "%d serves under %d\n", v, l, \

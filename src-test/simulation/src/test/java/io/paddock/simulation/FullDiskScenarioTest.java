@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Path;
 import io.paddock.common.protocol.Delete;
+import io.paddock.server.zab.Discovering;
+import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.LeaderTransfer;
+import io.paddock.server.zab.ages.Grace;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,39 @@ class FullDiskScenarioTest {
         clients.requireKept(client);
         assertThat(errors).containsExactly(0);
         assertThat(stage.peer(4).leads()).isFalse();
+    }
+
+    /** Server 2 stands for release 1.3.0. Its first quorum has the full disk, and server 3 will start bound (decision 0051). */
+    private SteadyWriter electOlderLeaderBesideAFullDisk() {
+        stage = Stage.of(Members.majority(3, 0), 0, Variant.USUAL, ServerOptions.SHIPPED.zab());
+        stage.peer(2).closesConnections(1);
+        SteadyWriter writer = startWritingAt(3);
+        stage.peer(1).space().setDisk(NO_GROWTH);
+        stage.pass(2 * Grace.EXTRA_MS_MAX);
+        stage.peer(3).kill("to restart");
+        stage.await("server 2 is elected", () -> stage.peer(2).replicaRole() instanceof Establishing);
+        return writer;
+    }
+
+    @Test
+    void aRestartedVoterJoinsAnEstablishedOlderLeaderBeforeItRefusesAWrite() {
+        SteadyWriter writer = electOlderLeaderBesideAFullDisk();
+        stage.await("server 2 leads", stage.peer(2)::leads);
+        stage.boot(3);
+
+        writer.finishAfter(WRITING_MS);
+    }
+
+    @Test
+    void aVoterStopsWaitingWhenOthersHaveEstablishedTheOlderLeader() {
+        SteadyWriter writer = electOlderLeaderBesideAFullDisk();
+        clients.hangDisks(700, 1);
+        stage.boot(3);
+        stage.pass(600);
+        assertThat(stage.peer(2).replicaRole()).isInstanceOf(Establishing.class);
+        assertThat(stage.peer(3).replicaRole()).isInstanceOf(Discovering.class);
+
+        writer.finishAfter(WRITING_MS);
     }
 
     @Test

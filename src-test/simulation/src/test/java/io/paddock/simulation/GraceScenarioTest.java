@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.Reconfig;
+import io.paddock.server.election.Notification;
+import io.paddock.server.election.PeerState;
+import io.paddock.server.election.Vote;
+import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.ages.Grace;
 import io.paddock.server.zab.peer.ZabOptions;
@@ -172,6 +176,22 @@ class GraceScenarioTest {
         stage.isolate(3);
         upgrade(1);
         rollBack(2);
+        requireNoTrustAtExpiry(client);
+    }
+
+    /** An elected server reports that it leads, but with its former epoch. Such a response to a vote can arrive late. */
+    @Test
+    void aVoterKeepsWaitingForAnOlderLeaderThatIsOnlyElected() {
+        start(3, 0, Variant.USUAL);
+        ClientSession client = busyClientAt(3);
+        stage.isolate(3);
+        rollBack(2);
+        SimPeer older = stage.peer(2);
+        stage.await("server 2 is elected", () -> older.replicaRole() instanceof Establishing);
+        stage.pass(200);
+        Vote vote = new Vote(2, 0, older.currentEpochOnDisk());
+        String members = EnsembleText.write(older.ensemble(), older.ensemble());
+        stage.peer(1).hear(2, Notification.of(PeerState.LEADING, vote, 2, members));
         requireNoTrustAtExpiry(client);
     }
 

@@ -148,7 +148,7 @@ public final class Participation {
     }
 
     private void send(long to, Notification notification) {
-        world.notify(to, recovery.toSend(to, notification.with(failover.contact(role(), nowMs())), nowMs()));
+        world.notify(to, recovery.toSend(to, notification.with(failover.contact(role(), to, nowMs())), nowMs()));
     }
 
     public void onNotification(long from, Notification sent) {

@@ -60,6 +60,8 @@ public final class Discovering implements EnsembleRole, Joining {
     /** The LEADERINFO of an older leader, while grace periods keep this server from responding; otherwise null. */
     private QuorumPacket postponed;
 
+    private boolean leaderIsEstablished;
+
     /**
      * An observer master is dialled once, and has a tick for its first word: there are others.
      *
@@ -225,8 +227,21 @@ public final class Discovering implements EnsembleRole, Joining {
         return this;
     }
 
+    public boolean waitsForGrace() {
+        return postponed != null;
+    }
+
+    /**
+     * The leader reports the offered epoch only once it is established. Its quorum has then waited, so this server's wait protects no
+     * session any more. The leader may need this server soon, for example for a quorum with disk space.
+     */
+    public void onLeaderReport(long reportedEpoch) {
+        leaderIsEstablished |= waitsForGrace() && reportedEpoch == Zxid.epoch(postponed.zxid());
+    }
+
     private boolean mustWaitForGrace(long nowMs) {
         return !leader.sessionAges()
+                && !leaderIsEstablished
                 && self.options().keepConnections()
                 && counts()
                 && !self.guard().isSuperseded()

@@ -3,6 +3,7 @@ package io.paddock.server.replica.failover;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.election.LeaderContact;
 import io.paddock.server.election.Notification;
+import io.paddock.server.election.PeerState;
 import io.paddock.server.replica.context.FsyncTime;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
@@ -89,6 +90,9 @@ public final class FailoverPolicy {
                             learner.master() + " sent nothing for " + learner.cutOffMs() + " ms" + reason,
                             false,
                             learner.master().sid());
+        }
+        if (role instanceof Discovering waiting && waiting.waitsForGrace() && probe.tryStartProbe(nowMs)) {
+            probe.notifyServer(waiting.leader());
         }
         return role instanceof Joining joining ? tryLeave(joining, nowMs) : null;
     }
@@ -216,8 +220,10 @@ public final class FailoverPolicy {
      * Returns the {@link LeaderContact} that this server adds to its notifications. {@code WORKS} requires recent proof of a quorum,
      * because a leader that has just resumed from a pause may have been replaced.
      */
-    public LeaderContact contact(EnsembleRole role, long nowMs) {
-        if (role instanceof Joining || role instanceof Establishing) {
+    public LeaderContact contact(EnsembleRole role, long to, long nowMs) {
+        if (role instanceof Discovering waiting && waiting.waitsForGrace() && to == waiting.leader()) {
+            return LeaderContact.SILENT; // A Paddock leader of any release responds to this once it is established.
+        } else if (role instanceof Joining || role instanceof Establishing) {
             return LeaderContact.JOINING;
         }
         boolean isConfirmed = role.confirmation().beforeMs() >= nowMs - options.confirmationTimeoutMs();
@@ -227,6 +233,11 @@ public final class FailoverPolicy {
     public void onNotification(EnsembleRole role, long from, Notification notification, long nowMs) {
         probe.onNotification(from, notification, nowMs);
         sawElection |= probe.isQuorumElecting(nowMs);
+        if (role instanceof Discovering discovering
+                && from == discovering.leader()
+                && notification.state() == PeerState.LEADING) {
+            discovering.onLeaderReport(notification.vote().peerEpoch());
+        }
         if (role instanceof Joining joining) {
             attempt.onNotification(joining, from, notification, election.absent(), nowMs);
         } else if (notification.contact().isSuspicion() && role.serves() && suspicion == null) {

@@ -40,7 +40,7 @@ public final class VoterProbe {
     /** Only messages and connections from this time on count. */
     private long sinceMs = NEVER;
 
-    private long nextProbeMs;
+    private long nextProbeMs = Long.MIN_VALUE;
     private long reconnectedMs;
     /** The time of the first reconnect attempt. A new connection may come from any attempt since then. */
     private long firstReconnectMs = NEVER;
@@ -79,8 +79,7 @@ public final class VoterProbe {
     /** Repeats the probe and the connection attempts when they are due. */
     void sendProbes(long nowMs) {
         long silenceMs = self.options().silenceMs();
-        if (nowMs >= nextProbeMs) {
-            nextProbeMs = nowMs + Math.min(silenceMs, election.options().unheardMsMax()) / 4;
+        if (tryStartProbe(nowMs)) {
             notifyVoters();
         }
         // Hundreds of observers must not all connect while the voters elect a leader.
@@ -96,6 +95,16 @@ public final class VoterProbe {
                 }
             }
         }
+    }
+
+    /** Returns true if the next probe is due. The caller must then send it. */
+    boolean tryStartProbe(long nowMs) {
+        if (nowMs < nextProbeMs) {
+            return false;
+        }
+        nextProbeMs =
+                nowMs + Math.min(self.options().silenceMs(), election.options().unheardMsMax()) / 4;
+        return true;
     }
 
     void notifyVoters() {
