@@ -22,9 +22,9 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Finds the oldest free items of a {@link Queue}, at a cost that does not depend on the number of items.
  *
- * <p>The class remembers the names from its last listing: the first page, or all names if the server has no paging. New items join at the
- * end of the queue, so the remembered names that still exist are the oldest items. A read therefore only <i>probes</i> which of the first
- * few names still exist. It lists the items again when too few names are left.
+ * <p>The class remembers the names from its last listing: the first page, or all names if the server has no paging or its pages are not in
+ * the queue's order. New items join at the end of the queue, so the remembered names that still exist are the oldest items. A read
+ * therefore only <i>probes</i> which of the first few names still exist. It lists the items again when too few names are left.
  *
  * <p>Thread-safe.
  */
@@ -157,12 +157,30 @@ final class QueueBacklog {
                         : CompletableFuture.failedFuture(failure))
                 .thenCompose(page -> takers.thenCompose(withoutItems -> {
                     names.addAll(page.names());
+                    if (page.next() != null
+                            && !(isInQueueOrder(names)
+                                    && withoutItems.with(names).hasItemForEveryTaker())) {
+                        return list(takers, page.next().read(), names);
+                    }
                     List<String> items = sorted(names);
-                    View view = withoutItems.with(items);
-                    return page.next() == null || view.hasItemForEveryTaker()
-                            ? CompletableFuture.completedFuture(onListed(view, items))
-                            : list(takers, page.next().read(), names);
+                    return CompletableFuture.completedFuture(onListed(withoutItems.with(items), items));
                 }));
+    }
+
+    /**
+     * Returns whether the names of the first pages arrived as {@link Queue#put} creates them. Pages are in the order of creation, and an
+     * import or a copy creates the items in any order. The numbers must ascend. In the second half they must also be consecutive, because
+     * a few imported names at the end can ascend by chance. The first half may have gaps, which consumers leave.
+     */
+    private static boolean isInQueueOrder(List<String> names) {
+        for (int i = 1; i < names.size(); i++) {
+            long previous = position(names.get(i - 1));
+            long current = position(names.get(i));
+            if (i < names.size() / 2 ? current <= previous : current - 1 != previous) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private synchronized Reading onListed(View view, List<String> items) {

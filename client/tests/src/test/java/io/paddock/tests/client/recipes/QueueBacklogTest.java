@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.ClientBuilder;
+import io.paddock.client.NewNode;
 import io.paddock.client.recipes.Queue;
 import io.paddock.common.OpCode;
 import io.paddock.tests.client.ClientSuite;
 import io.paddock.tests.client.ServerKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +22,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cost of a take does not depend on the backlog, which here is longer than a page of children. */
 @Tag("long")
@@ -52,6 +58,41 @@ class QueueBacklogTest extends ClientSuite {
         item.done().get();
         assertThat(queue.size().get()).isZero();
         assertThat(listings.get()).isLessThanOrEqualTo(3);
+    }
+
+    /** An import creates the items in the order of their random prefixes. Here the first items are in order nevertheless. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 999})
+    void importedItemsDrainInTheOrderOfTheirNumbers(int inOrder) throws Exception {
+        List<Integer> numbers =
+                new ArrayList<>(IntStream.range(0, 1_200).boxed().toList());
+        Collections.shuffle(numbers.subList(inOrder, numbers.size()), new Random(1));
+        String copy = path + "/copy";
+        Client importer = opened(builder());
+        importer.create(NewNode.persistent(copy + "/items").withParents()).get();
+        CompletableFuture.allOf(numbers.stream()
+                        .map(number -> importer.create(NewNode.persistent(String.format(
+                                        Locale.ROOT, "%s/items/_c_%s-item-%010d", copy, UUID.randomUUID(), number))
+                                .data(Integer.toString(number))))
+                        .toArray(CompletableFuture<?>[]::new))
+                .get();
+        Queue.Item item = consumer(builder(), copy).take().get();
+        for (int number = 0; number < numbers.size() - 1; number++) {
+            assertThat(numberOf(item)).isEqualTo(number);
+            item = item.doneAndTake().get();
+        }
+        assertThat(listings.get()).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void theGapsThatConsumersLeaveDoNotCauseAFullListing() throws Exception {
+        Queue busy = consumer(builder());
+        busy.take().get();
+        for (int number = 1; number < 20; number++) {
+            busy.take().get().done().get();
+        }
+        assertThat(numberOf(consumer(builder()).take().get())).isEqualTo(20);
+        assertThat(listings).hasValue(2);
     }
 
     @Test
@@ -113,13 +154,17 @@ class QueueBacklogTest extends ClientSuite {
     }
 
     private Queue consumer(ClientBuilder builder) {
+        return consumer(builder, path);
+    }
+
+    private Queue consumer(ClientBuilder builder, String queuePath) {
         Client client = opened(builder.requestListener((operation, znode) -> {
-            if (operation == OpCode.GET_CHILDREN2 && znode.equals(path + "/items")) {
+            if (operation == OpCode.GET_CHILDREN2 && znode.equals(queuePath + "/items")) {
                 listings.incrementAndGet();
             }
             return null;
         }));
-        return new Queue(client, path);
+        return new Queue(client, queuePath);
     }
 
     private static int numberOf(Queue.Item item) {
