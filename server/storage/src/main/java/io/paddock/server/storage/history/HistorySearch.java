@@ -66,10 +66,6 @@ public final class HistorySearch {
     private HistoryPage page() throws IOException {
         int log = logs.logOf(query.before().zxid());
         while (log >= oldestLog() && next == null) {
-            if (ephemerals == null && !logs.mayOverlap(log, query.sinceMs(), query.untilMs())) {
-                log--;
-                continue;
-            }
             NewestMatches matches = findMatches(log);
             boolean hasOlderLogs = ephemerals == null && log > oldestLog();
             if (readable == null) {
@@ -136,7 +132,7 @@ public final class HistorySearch {
                 unrelatedLogs.set(log, !matches.metPath());
             } else if (matches.hasDropped()
                     || matches.metUnlistedClose()
-                    || segment.start().latestMsBefore() < query.sinceMs()) {
+                    || segment.start().hasNothingBeforeWithin(query.sinceMs(), query.untilMs())) {
                 return;
             }
         }

@@ -237,16 +237,6 @@ final class RetainedLogs implements Closeable {
         return segments;
     }
 
-    /**
-     * False if this log and the next one both begin before the range of time, or both after it. Times follow the order of the zxids, unless
-     * a leader's clock was wrong.
-     */
-    boolean mayOverlap(int log, long sinceMs, long untilMs) {
-        long firstMs = logs.get(log).firstTimeMs;
-        long nextMs = log + 1 < logs.size() ? logs.get(log + 1).firstTimeMs : Long.MAX_VALUE;
-        return Math.max(firstMs, nextMs) >= sinceMs && Math.min(firstMs, nextMs) <= untilMs;
-    }
-
     private List<Start> startsOf(int log) {
         return source.cache().starts(logs.get(log).file.path(), firstZxid(log), logs.get(log).firstTimeMs);
     }
@@ -349,7 +339,9 @@ final class RetainedLogs implements Closeable {
         private final List<Start> starts;
         private long last;
 
-        /** The latest time of the log's records up to {@link #last}. */
+        /** This field and the next hold the range of the times of the log's records up to {@link #last}. */
+        private long earliestMs;
+
         private long latestMs;
 
         private boolean stopped;
@@ -363,6 +355,7 @@ final class RetainedLogs implements Closeable {
             this.start = segment.start;
             this.starts = startsOf(log);
             this.last = start.zxid() - 1;
+            this.earliestMs = start.earliestMsBefore();
             this.latestMs = start.latestMsBefore();
         }
 
@@ -409,10 +402,11 @@ final class RetainedLogs implements Closeable {
             }
             if (zxid == last + 1
                     && reader.offset() - starts.get(starts.size() - 1).offset() >= source.startSpacingBytes()) {
-                source.cache().add(starts, new Start(zxid, reader.offset(), latestMs));
+                source.cache().add(starts, new Start(zxid, reader.offset(), earliestMs, latestMs));
             }
-            latestMs =
-                    Math.max(latestMs, BigEndian.int64(reader.window(), reader.payloadStart() + TxnSplitter.TIME_AT));
+            long timeMs = BigEndian.int64(reader.window(), reader.payloadStart() + TxnSplitter.TIME_AT);
+            earliestMs = Math.min(earliestMs, timeMs);
+            latestMs = Math.max(latestMs, timeMs);
             last = zxid;
             transactions++;
             bytesRead += reader.payloadBytes();

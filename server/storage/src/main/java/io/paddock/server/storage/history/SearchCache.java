@@ -19,9 +19,19 @@ public final class SearchCache {
      * A record at which a scan can begin. Unless it is the first record of its log, it directly follows the transaction {@code zxid - 1}.
      *
      * @param offset 0 for the first record
+     * @param earliestMsBefore the earliest time of the earlier records in the log
      * @param latestMsBefore the latest time of the earlier records in the log
      */
-    record Start(long zxid, long offset, long latestMsBefore) {}
+    record Start(long zxid, long offset, long earliestMsBefore, long latestMsBefore) {
+
+        /**
+         * Whether no earlier record of the log has a time in this range. A clock can jump, so only the times that a scan has seen can
+         * show that.
+         */
+        boolean hasNothingBeforeWithin(long sinceMs, long untilMs) {
+            return latestMsBefore < sinceMs || earliestMsBefore > untilMs;
+        }
+    }
 
     /** The time distinguishes a log from an earlier file with the same name. */
     private record LogId(Path file, long firstTimeMs) {}
@@ -38,7 +48,7 @@ public final class SearchCache {
     List<Start> starts(Path file, long firstZxid, long firstTimeMs) {
         List<Start> known = starts.computeIfAbsent(new LogId(file, firstTimeMs), unknown -> new ArrayList<>());
         if (known.isEmpty()) {
-            add(known, new Start(firstZxid, 0, Long.MIN_VALUE));
+            add(known, new Start(firstZxid, 0, Long.MAX_VALUE, Long.MIN_VALUE));
         }
         return known;
     }

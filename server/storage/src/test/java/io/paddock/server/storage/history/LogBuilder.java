@@ -23,7 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** Writes the files of a server, transaction by transaction. The time of a transaction is its zxid. */
+/** Writes the files of a server, transaction by transaction. The time of a transaction is its zxid plus {@link #clockOffsetMs}. */
 final class LogBuilder {
 
     static final java.nio.file.Path DIRECTORY = java.nio.file.Path.of("/data/version-2");
@@ -33,6 +33,7 @@ final class LogBuilder {
     final Tree tree = new Tree(1);
     long session = 7;
     long zxid;
+    long clockOffsetMs;
 
     private final List<LoggedTxn> unwritten = new ArrayList<>();
 
@@ -91,7 +92,7 @@ final class LogBuilder {
     /** Logs a transaction that never reaches the tree. */
     LoggedTxn log(Txn txn) {
         zxid++;
-        LoggedTxn logged = new LoggedTxn(new TxnHeader(session, 0, zxid, zxid, txn.type()), txn, null);
+        LoggedTxn logged = new LoggedTxn(new TxnHeader(session, 0, zxid, zxid + clockOffsetMs, txn.type()), txn, null);
         unwritten.add(logged);
         return logged;
     }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages of a search together read the files only a few times, and the shortcuts change no result. */
@@ -62,17 +63,37 @@ class SearchCostTest {
     }
 
     @Test
-    void aRangeOfTimeReadsOnlyItsOwnLogs() throws IOException {
+    void aLaterSearchReadsLittleOutsideItsRangeOfTime() throws IOException {
         for (int i = 0; i < ZNODES; i++) {
             files.add(persistent("/a/" + i, ""));
             if (i % 500 == 0) {
                 files.roll();
             }
         }
-        HistoryQuery range = new HistoryQuery(
-                Path.of("/a"), true, 10_001, 10_010, null, EnumSet.allOf(Operation.class), true, Position.END, 100);
-        assertThat(allChanges(source(), range)).hasSize(10);
+        HistorySource source = files.source(files.zxid, MEMORY_BYTES / 4, bytes -> bytesScanned += bytes);
+        assertThat(allChanges(source, range(5_001, 5_010))).hasSize(10);
+        bytesScanned = 0;
+        assertThat(allChanges(source, range(10_001, 10_010))).hasSize(10);
         assertThat(bytesScanned).isLessThan(fileBytes() / 10);
+    }
+
+    /** The clock is wrong for 10 of the 3,000 changes: at the start of a log, in its middle, or at its end. */
+    @ParameterizedTest
+    @CsvSource({"500, 100000", "500, -100000", "1000, 100000", "1990, -100000", "2000, 100000", "2000, -100000"})
+    void aRangeOfTimeOmitsNothingAfterAClockStep(int firstWrong, long stepMs) throws IOException {
+        for (int i = 0; i < 3_000; i++) {
+            if (i % 1_000 == 0) {
+                files.roll();
+            }
+            files.clockOffsetMs = i >= firstWrong && i < firstWrong + 10 ? stepMs : 0;
+            files.add(persistent("/a/" + i, ""));
+        }
+        HistoryQuery wrongTimes = stepMs > 0 ? range(50_000, Long.MAX_VALUE) : range(Long.MIN_VALUE, -50_000);
+        HistorySource source = source();
+        for (int search = 0; search < 2; search++) { // The second search uses the cache.
+            assertThat(allChanges(source, wrongTimes)).hasSize(10);
+            assertThat(allChanges(source, range(2, 5_000))).hasSize(2_990);
+        }
     }
 
     @ParameterizedTest
@@ -131,6 +152,11 @@ class SearchCostTest {
                                         ? new String(change.before().value().bytes(), UTF_8)
                                         : ""))
                 .toList();
+    }
+
+    private static HistoryQuery range(long sinceMs, long untilMs) {
+        return new HistoryQuery(
+                Path.of("/a"), true, sinceMs, untilMs, null, EnumSet.allOf(Operation.class), true, Position.END, 100);
     }
 
     private static HistoryQuery deletes(long sinceMs, int limit) {
