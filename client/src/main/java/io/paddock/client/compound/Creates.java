@@ -55,8 +55,18 @@ public final class Creates {
 
     /** Creates the znode, and implements the options of the {@link NewNode} with plain create requests. */
     public static CompletableFuture<Created> create(Requests client, NewNode node) {
+        return create(client, node, false);
+    }
+
+    /**
+     * Like {@link #create(Requests, NewNode)}.
+     *
+     * @param isFollowed whether the caller sends further requests without waiting for the result. A throttled first attempt is then
+     *     repeated, for the reason given at {@link Retry#aloneIfThrottled}.
+     */
+    public static CompletableFuture<Created> create(Requests client, NewNode node, boolean isFollowed) {
         Creates creates = new Creates(client, node);
-        creates.attempt();
+        creates.attempt(isFollowed);
         if (node.isProtected()) {
             creates.cleanUpIfAbandoned();
         }
@@ -94,6 +104,10 @@ public final class Creates {
     }
 
     private void attempt() {
+        attempt(false);
+    }
+
+    private void attempt(boolean isFollowed) {
         CompletableFuture<Created> create;
         synchronized (this) {
             if (result.isDone()) {
@@ -106,6 +120,8 @@ public final class Creates {
             boolean isRoot = request.path().equals("/") && !request.mode().isSequential();
             if (uniquePrefix != null && Retry.isLoss(failure)) {
                 search(failure);
+            } else if (isFollowed && Retry.wasThrottled(failure)) {
+                attempt();
             } else if (parentMode != null && !isRoot && Retry.is(failure, ErrorCode.NO_NODE)) {
                 createParents(ParentAcl.choices(request.acl()));
             } else {

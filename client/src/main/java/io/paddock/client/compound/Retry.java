@@ -69,6 +69,21 @@ public final class Retry {
         return new RetryLoop<>(client, operation, isRetryable, false).start();
     }
 
+    /**
+     * Repeats a throttled write once. This is for a write that the caller has followed with further requests, because the client's retry
+     * policy repeats a write only if no later request was sent. The caller sends nothing after {@code alone}, so the policy applies to it.
+     */
+    public static <T> CompletableFuture<T> aloneIfThrottled(
+            CompletableFuture<T> write, Supplier<CompletableFuture<T>> alone) {
+        return write.exceptionallyCompose(
+                failure -> wasThrottled(failure) ? alone.get() : CompletableFuture.failedFuture(cause(failure)));
+    }
+
+    /** Returns whether the operation was throttled and had no effect. */
+    static boolean wasThrottled(Throwable failure) {
+        return cause(failure) instanceof DidNotHappenException e && e.is(ErrorCode.THROTTLED_OP);
+    }
+
     /** Runs the task on another thread, after a pause that grows with the number of attempts, from 10 ms to 10 s. */
     public static void later(int attempts, Runnable task) {
         long pauseMs = PAUSE_MS_MIN << Math.min(attempts, PAUSE_DOUBLINGS_MAX);

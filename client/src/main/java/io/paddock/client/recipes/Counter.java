@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 
 /**
  * A distributed counter that never applies a change twice. Every change stores a random marker. After a lost response, the client looks for
@@ -206,14 +207,17 @@ public final class Counter {
             values.add(value);
         }
         String marker = Long.toString(ThreadLocalRandom.current().nextLong() & Long.MAX_VALUE, 36);
-        CompletableFuture<?> write = write(found, value, marker);
+        long last = value;
+        Supplier<CompletableFuture<List<Long>>> write =
+                () -> write(found, last, marker).thenApply(written -> values);
+        CompletableFuture<List<Long>> sent = write.get();
         boolean pausesNext = (conflicts + 1) % CONFLICTS_PER_PAUSE == 0;
         // After one conflict, another is likely. A read right behind the write then saves the next attempt a round
         // trip.
-        CompletableFuture<State> afterWrite = conflicts > 0 && !pausesNext
-                ? read().exceptionally(failure -> null)
-                : CompletableFuture.completedFuture(null);
-        return write.thenApply(written -> values).exceptionallyCompose(failure -> {
+        boolean readsEarly = conflicts > 0 && !pausesNext;
+        CompletableFuture<State> afterWrite =
+                readsEarly ? read().exceptionally(failure -> null) : CompletableFuture.completedFuture(null);
+        return (readsEarly ? Retry.aloneIfThrottled(sent, write) : sent).exceptionallyCompose(failure -> {
             if (Retry.is(failure, ErrorCode.BAD_VERSION) || Retry.is(failure, ErrorCode.NODE_EXISTS)) {
                 return (pausesNext ? pause() : afterWrite)
                         .thenCompose(now ->

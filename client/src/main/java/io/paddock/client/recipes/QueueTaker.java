@@ -162,7 +162,7 @@ final class QueueTaker {
     private void startAfter(Queue.Item previous) {
         CompletableFuture<Void> removed = previous.remove();
         if (queue.isContended() && !taken.isDone()) {
-            createTicket(removed);
+            createTicket(removed, previous::remove);
         } else {
             then(removed, done -> start());
         }
@@ -194,10 +194,11 @@ final class QueueTaker {
     private CompletableFuture<TransactionResult> commitAndReadAhead(Transaction transaction, String name) {
         CompletableFuture<TransactionResult> result = client.commit(transaction);
         String next = queue.likelyNext(name);
-        if (next != null) {
-            queue.swapReadAhead(new ReadAhead(next, session, queue.backlog().readIfFree(next)));
+        if (next == null) {
+            return result;
         }
-        return result;
+        queue.swapReadAhead(new ReadAhead(next, session, queue.backlog().readIfFree(next)));
+        return Retry.aloneIfThrottled(result, () -> client.commit(transaction));
     }
 
     /**
@@ -274,19 +275,28 @@ final class QueueTaker {
     }
 
     private void createTicket() {
-        createTicket(CompletableFuture.completedFuture(null));
+        CompletableFuture<Void> nothing = CompletableFuture.completedFuture(null);
+        createTicket(nothing, () -> nothing);
     }
 
     /**
      * Creates the ticket and reads the queue in one round trip. If the create has to be repeated, the read lacks the ticket and is repeated too.
      *
-     * @param earlier a step in flight that must succeed before the taker continues
+     * @param inFlight a write that must succeed before the taker continues
+     * @param repeat sends that write again
      */
-    private void createTicket(CompletableFuture<Void> earlier) {
-        CompletableFuture<Created> creation = Znodes.createMarked(
-                client,
-                NewNode.ephemeral(Znodes.join(queue.takers(), TICKET_LABEL)).sequential());
+    private void createTicket(CompletableFuture<Void> inFlight, Supplier<CompletableFuture<Void>> repeat) {
+        NewNode node =
+                NewNode.ephemeral(Znodes.join(queue.takers(), TICKET_LABEL)).sequential();
+        CompletableFuture<Created> sent = Znodes.createMarked(client, node);
         CompletableFuture<QueueBacklog.View> early = queue.backlog().read().exceptionally(failure -> null);
+        // The create and the read can each take several requests, so a throttled write waits for the other steps.
+        CompletableFuture<?> settled = CompletableFuture.allOf(sent, early).exceptionally(failure -> null);
+        CompletableFuture<Void> earlier =
+                Retry.aloneIfThrottled(inFlight, () -> settled.thenCompose(idle -> repeat.get()));
+        CompletableFuture<Created> creation = Retry.aloneIfThrottled(
+                sent,
+                () -> CompletableFuture.allOf(earlier, early).thenCompose(idle -> Znodes.createMarked(client, node)));
         creation.whenComplete((created, failure) -> {
             if (failure != null) {
                 then(earlier, done -> fail(failure));

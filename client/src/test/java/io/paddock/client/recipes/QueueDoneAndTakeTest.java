@@ -103,10 +103,11 @@ class QueueDoneAndTakeTest {
         assertThat(service.names("/queue/takers")).hasSize(1);
     }
 
-    @Test
-    void besideAnotherTakerAFailedDoneLeavesNoTicketAndNoNewClaim() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"UNCONNECTED", "THROTTLED"})
+    void besideAnotherTakerAFailedDoneLeavesNoTicketAndNoNewClaim(Fate fate) throws Exception {
         Queue.Item second = takeBesideAnotherTicket();
-        client.planNext("commit", Fate.THROTTLED);
+        client.plan((operation, path) -> operation.equals("commit") ? fate : Fate.ANSWERED);
         assertThatThrownBy(() -> get(second.doneAndTake())).hasCauseInstanceOf(DidNotHappenException.class);
         assertItemsAndClaims(2, 1);
         assertThat(service.names("/queue/takers")).hasSize(1);

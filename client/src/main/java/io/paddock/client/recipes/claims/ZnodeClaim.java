@@ -34,7 +34,8 @@ public class ZnodeClaim extends Claim {
         this.parent = parent;
         this.creation = Znodes.createMarked(
                 client,
-                NewNode.ephemeral(Znodes.join(parent, label)).sequential().data(data));
+                NewNode.ephemeral(Znodes.join(parent, label)).sequential().data(data),
+                true); // A lock and a lease send their first listing right after the create.
     }
 
     final void start() {

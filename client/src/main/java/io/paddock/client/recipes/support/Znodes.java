@@ -26,7 +26,12 @@ public final class Znodes {
 
     /** Creates a sequential znode exactly once; see {@link NewNode#protectedSequential}. */
     public static CompletableFuture<Created> createMarked(Client client, NewNode node) {
-        return Creates.create(client, node.protectedSequential().withContainerParents());
+        return createMarked(client, node, false);
+    }
+
+    /** Pass true if further requests follow without waiting for the result, so that the retry policy still covers the create. */
+    public static CompletableFuture<Created> createMarked(Client client, NewNode node, boolean isFollowed) {
+        return Creates.create(client, node.protectedSequential().withContainerParents(), isFollowed);
     }
 
     /**
