@@ -21,6 +21,7 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +60,9 @@ final class Session {
 
     private final Ticker ticker;
     private final ConnectFailures connectFailures = new ConnectFailures(LOG::warn);
+
+    /** The tasks of {@link #callBack} that are still in the inbox. Accessed by any thread. */
+    private final AtomicInteger posted = new AtomicInteger();
 
     private boolean abandoned;
     private Call<Void> closeCall;
@@ -134,10 +138,17 @@ final class Session {
 
     /** Runs the task in the application's callback queue, after the callbacks that are already queued. */
     void callBack(Runnable task) {
+        posted.incrementAndGet();
         inbox.execute(() -> {
             callbacks.add(task::run);
+            posted.decrementAndGet();
             callbacks.publish();
         });
+    }
+
+    /** Checks the inbox first, because a task moves from the inbox to the queue. */
+    boolean hasQueuedCallbacks() {
+        return posted.get() > 0 || callbacks.hasUndelivered();
     }
 
     SessionInfo info() {

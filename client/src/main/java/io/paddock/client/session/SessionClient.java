@@ -489,7 +489,7 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
 
     @Override
     public boolean hasQueuedCallbacks() {
-        return session.callbacks().hasUndelivered();
+        return session.hasQueuedCallbacks();
     }
 
     @Override

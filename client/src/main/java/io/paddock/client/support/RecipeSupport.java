@@ -62,7 +62,7 @@ public interface RecipeSupport {
     /** Runs the task in the application's callback queue. */
     void callBack(Runnable task);
 
-    /** Returns false if the application's callbacks for all responses and events received so far have finished. */
+    /** Returns false if the application's callbacks for all responses, events and {@link #callBack} tasks so far have finished. */
     boolean hasQueuedCallbacks();
 
     /**

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,6 +36,9 @@ public final class RecipeFuture<T> extends ClientFuture<T> {
 
     /** How often a postponed delivery is tried again. */
     private static final long RECHECK_MS = 100;
+
+    /** The key in {@link RecipeSupport#shared} of the delivery that a waiting thread has been given and has not finished. */
+    private static final String PASSED = "passed delivery";
 
     private final Client client;
 
@@ -81,16 +85,39 @@ public final class RecipeFuture<T> extends ClientFuture<T> {
         offer.join().run();
     }
 
+    /** Runs the delivery after all earlier ones. A delivery must be idempotent, because two threads may run it. */
+    private void dispatch(RecipeSupport support, Runnable delivery) {
+        if (support.shared().get(PASSED) instanceof Runnable earlier) {
+            support.callBack(earlier); // The waiting thread may be slower than the callback queue.
+        }
+        if (!passToWaiter(support, delivery)) {
+            support.callBack(delivery);
+        }
+    }
+
     /**
      * Lets the waiting thread complete this future, which saves the two thread switches through the callback queue. The application cannot tell the
      * difference if no callback is queued and the future has none of its stages. Otherwise this method returns false.
      */
     private boolean passToWaiter(RecipeSupport support, Runnable delivery) {
         CompletableFuture<Runnable> offer = waiter;
-        return offer != null
-                && getNumberOfDependents() == ownStages + 1
-                && !support.hasQueuedCallbacks()
-                && offer.complete(delivery);
+        if (offer == null
+                || getNumberOfDependents() != ownStages + 1
+                || support.hasQueuedCallbacks()
+                || support.shared().putIfAbsent(PASSED, delivery) != null) {
+            return false;
+        }
+        boolean passed = offer.complete(() -> {
+            try {
+                delivery.run();
+            } finally {
+                support.shared().remove(PASSED);
+            }
+        });
+        if (!passed) {
+            support.shared().remove(PASSED);
+        }
+        return passed;
     }
 
     public static <T> CompletableFuture<T> completed(Client client, T value) {
@@ -154,17 +181,14 @@ public final class RecipeFuture<T> extends ClientFuture<T> {
         RecipeSupport support = RecipeSupport.of(client);
         RecipeFuture<T> copy = new RecipeFuture<>(client);
         copy.ownStages = 0;
-        Executor delivery = operation.isDone()
-                ? Runnable::run
-                : task -> {
-                    if (!copy.passToWaiter(support, task)) {
-                        support.callBack(task);
-                    }
-                };
+        Executor delivery = operation.isDone() ? Runnable::run : task -> copy.dispatch(support, task);
         operation.whenComplete((result, failure) -> {
             support.countResults(1 - counted);
+            AtomicBoolean isCounted = new AtomicBoolean(true);
             delivery.execute(() -> {
-                support.countResults(-1);
+                if (isCounted.getAndSet(false)) {
+                    support.countResults(-1);
+                }
                 if (failure == null) {
                     copy.deliver(support, result, isValid);
                 } else {
