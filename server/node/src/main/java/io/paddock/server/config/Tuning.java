@@ -25,7 +25,7 @@ public final class Tuning {
 
     /**
      * Returns the values of a configuration that was read again. Default session timeouts follow the {@code tickTime} of the start. Throws
-     * an {@link IllegalArgumentException} if their minimum then exceeds their maximum.
+     * an {@link IllegalArgumentException} if their minimum then exceeds their maximum, or if a changed value is out of range.
      */
     public Tuning reloaded(ServerConfig read) {
         Tuning next = new Tuning(config);
@@ -35,6 +35,13 @@ public final class Tuning {
                 next.configured.put(bound, meaningOfMinusOne(bound));
             }
         }
+        next.configured.forEach((setting, value) -> {
+            // The parser has already checked the range of each long.
+            if (!value.equals(configured.get(setting)) && !(value instanceof Long) && !setting.takes(value)) {
+                throw new IllegalArgumentException(
+                        setting.key().name() + " cannot be " + value + ": expected " + setting.expected());
+            }
+        });
         if (next.int32(Tunable.SESSION_TIMEOUT_MIN) > next.int32(Tunable.SESSION_TIMEOUT_MAX)) {
             throw new IllegalArgumentException(
                     "With the running tickTime, minSessionTimeout would be larger than maxSessionTimeout. Set both keys");

@@ -3,6 +3,7 @@ package io.paddock.server.config.parse;
 import io.paddock.server.config.keys.Keys;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,6 +25,8 @@ public record Setting(String key, String value, String source, int line) {
     /** Only a custom authentication provider knows which of its options are secret. */
     private static final Pattern PROVIDER_OPTION = Pattern.compile("authprovider\\.[^.]*+\\.");
 
+    private static final Pattern KEY_SEPARATOR = Pattern.compile("[=:\\s]");
+
     /** The settings that {@code myid} and the dynamic configuration hold beside the known keys. */
     private static final List<String> OTHER_FILES = List.of("myid", "version");
 
@@ -42,12 +45,15 @@ public record Setting(String key, String value, String source, int line) {
 
     /** A backslash at the end of a line joins the next line to the value. Hides that line's secret in a text that quotes the value. */
     String hideJoinedSecret(String text) {
-        int end = value == null ? 0 : value.indexOf('=') + 1;
-        if (end == 0 || !isSecret(value.substring(0, end))) {
-            return text;
+        Matcher separator = KEY_SEPARATOR.matcher(value == null ? "" : value);
+        while (separator.find()) {
+            String start = value.substring(0, separator.end());
+            if (isSecret(start)) {
+                String hidden = visible(start) + HIDDEN;
+                return text.replace(value, hidden).replace(visible(value), hidden);
+            }
         }
-        String hidden = visible(value.substring(0, end)) + HIDDEN;
-        return text.replace(value, hidden).replace(visible(value), hidden);
+        return text;
     }
 
     String where() {

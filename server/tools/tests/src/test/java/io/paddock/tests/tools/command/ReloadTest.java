@@ -113,12 +113,17 @@ class ReloadTest {
                 "maxRequestsPerSecondPerAddress=1O0",
                 "enforceQuota=yes",
                 "tickTime=fast",
-                "tickTime=2000\\\nssl.keyStore.password=sesame")) {
+                "tickTime=2000\\\nssl.keyStore.password=sesame",
+                "tickTime=2000\\\nssl.keyStore.password: sesame",
+                "tickTime=2000\\\nssl.keyStore.password sesame",
+                "tickTime=2000\\\nsyncLimit=5\\\nssl.keyStore.password=sesame")) {
             Files.writeString(config, original + "\nmaxClientCnxns=9\n" + line + "\n");
             assertThat(reload().expectExit(1))
                     .contains("Nothing was changed", config + ":", line.substring(0, 8))
                     .doesNotContain("sesame");
         }
+        Files.writeString(config, original + "\nmaxClientCnxns=9\nconnection_throttle_fill_count=-1\n");
+        assertThat(reload().expectExit(1)).contains("Nothing was changed", "fill_count cannot be -1");
         Files.writeString(config, original + "\nmaxClientCnxns=9\n");
         for (String broken : List.of(
                 debug.replace("</configuration>", ""),
