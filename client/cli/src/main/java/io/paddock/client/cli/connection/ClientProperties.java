@@ -23,6 +23,7 @@ import java.util.Properties;
 public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, String loginProblem) {
 
     private static final int REPLY_BYTES_MAX = 16 << 20;
+    private static final String JAAS_FILE = "java.security.auth.login.config";
 
     /** Thrown if the configuration cannot be read or is invalid. The message is a complete sentence. */
     public static final class Unreadable extends Exception {
@@ -61,6 +62,12 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
         Properties given = new Properties();
         if (file != null) {
             load(file, given);
+        }
+        if (given.containsKey(JAAS_FILE)) {
+            // The section would come from the shell's own JAAS file, which may have one of the same name.
+            throw new Unreadable(JAAS_FILE + " in " + file + " has no effect, because the shell has only one JAAS file."
+                    + " Remove it, add a section for the other ensemble to the shell's JAAS file, and name that"
+                    + " section in zookeeper.sasl.clientconfig.");
         }
         if (!given.containsKey("zookeeper.sasl.clientconfig")) {
             given.setProperty("zookeeper.sasl.client", "false");

@@ -67,6 +67,12 @@ class OtherEnsembleTest {
             assertThat(diff(own, List.of(), given, remote + "/app", "zk://" + own.connectString() + "/app")
                             .err())
                     .contains("exactly one side");
+
+            String ownJaas =
+                    configuration("java.security.auth.login.config=other.jaas", "zookeeper.sasl.clientconfig=Client");
+            Outcome refused = diff(own, ownCredentials, ownJaas, "/app", remote + "/app");
+            assertThat(refused.err()).contains("the shell has only one JAAS file");
+            assertThat(refused.exitCode()).isEqualTo(2);
         }
     }
 
