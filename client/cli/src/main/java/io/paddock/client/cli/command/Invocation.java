@@ -81,6 +81,11 @@ public final class Invocation {
         return interactive ? word.replaceFirst("(?<=[^/])/\\z", "") : word;
     }
 
+    /** Applies the prompt's rule in a script too: no extra argument and no repeated option. */
+    public void rejectUnusedWords() throws UsageFailure {
+        Invoker.rejectUnusedWords(spec, parsed);
+    }
+
     public boolean has(String option) {
         return parsed.hasOption(option);
     }

@@ -97,7 +97,7 @@ public final class Invoker {
     }
 
     /** The messages repeat no argument, because it may be a part of a password. */
-    private static void rejectUnusedWords(CommandSpec spec, CommandLine parsed) throws UsageFailure {
+    static void rejectUnusedWords(CommandSpec spec, CommandLine parsed) throws UsageFailure {
         if (parsed.getArgList().size() - 1 > spec.wordsNeeded() + spec.wordsOptional()) {
             throw UsageFailure.tooManyArguments(spec);
         }

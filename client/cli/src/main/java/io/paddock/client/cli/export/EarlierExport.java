@@ -61,7 +61,7 @@ final class EarlierExport implements AutoCloseable {
     private static LineFile begin(Path part, ExportHeader header) throws IOException, CommandFailure {
         LineFile lines = LineFile.open(part);
         String first = lines.nextComplete();
-        if (first == null || !ExportHeader.parse(first).equals(header)) {
+        if (first == null || !ExportHeader.parse(first).root().equals(header.root())) {
             lines.close();
             throw new CommandFailure(
                     part + " is not a partial export of this path.", "--overwrite restarts the export.");

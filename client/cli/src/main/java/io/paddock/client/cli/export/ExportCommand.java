@@ -108,7 +108,7 @@ public final class ExportCommand implements Command {
 
     private static ExportRun toFile(Invocation in, String root, Path path)
             throws IOException, CommandFailure, InterruptedException {
-        try (ExportFile file = ExportFile.open(path, new ExportHeader(root), in.has("resume"), in.has("overwrite"))) {
+        try (ExportFile file = ExportFile.open(path, header(in, root), in.has("resume"), in.has("overwrite"))) {
             ExportRun run = walk(in, root, file.earlier(), file::writeLine);
             file.complete();
             return run;
@@ -121,7 +121,7 @@ public final class ExportCommand implements Command {
     private static ExportRun toStream(Invocation in, String root, Path path)
             throws IOException, CommandFailure, InterruptedException {
         try (Writer out = Files.newBufferedWriter(path, StandardOpenOption.WRITE)) {
-            out.write(new ExportHeader(root).line());
+            out.write(header(in, root).line());
             return walk(in, root, null, out::write);
         }
     }
@@ -132,13 +132,17 @@ public final class ExportCommand implements Command {
             throw new CommandFailure("Standard output also carries the shell's prompts, so no import could read this"
                     + " export. Start the shell with -q, or name a file.");
         }
-        output.text(new ExportHeader(root).line());
+        output.text(header(in, root).line());
         return walk(in, root, null, line -> {
             output.text(line);
             if (output.isBroken()) {
                 throw new IOException("standard output is closed, or its disk is full.");
             }
         });
+    }
+
+    private static ExportHeader header(Invocation in, String root) {
+        return new ExportHeader(root, in.client().chroot());
     }
 
     private static ExportRun walk(Invocation in, String root, EarlierExport earlier, ExportWriter.Lines lines)

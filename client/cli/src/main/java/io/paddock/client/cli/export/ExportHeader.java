@@ -11,19 +11,21 @@ import java.io.StringReader;
  * The first line of an export, by which an import knows it: {@code {"export":1,"root":"/app"}}.
  *
  * @param root what was exported, as an absolute path
+ * @param chroot the chroot of the session that exported it; empty for none
  * @param parentSequence the sequence counter of the root's parent; 0 if unknown
  * @param gapAfter the zxid after which the export's source lacked transactions, or null
  */
-public record ExportHeader(String root, int parentSequence, String gapAfter) {
+public record ExportHeader(String root, String chroot, int parentSequence, String gapAfter) {
 
     private static final int VERSION = 1;
 
-    public ExportHeader(String root) {
-        this(root, 0, null);
+    public ExportHeader(String root, String chroot) {
+        this(root, chroot, 0, null);
     }
 
     public String line() {
-        return Json.line(Fields.of("export", VERSION).and("root", root));
+        Fields fields = Fields.of("export", VERSION).and("root", root);
+        return Json.line(chroot.isEmpty() ? fields : fields.and("chroot", chroot));
     }
 
     /** @throws IOException if the line is no such thing */
@@ -46,6 +48,7 @@ public record ExportHeader(String root, int parentSequence, String gapAfter) {
         }
         Long version = null;
         String root = null;
+        String chroot = "";
         int parentSequence = 0;
         String gapAfter = null;
         JsonFields fields = new JsonFields(json);
@@ -53,6 +56,7 @@ public record ExportHeader(String root, int parentSequence, String gapAfter) {
             switch (fields.name()) {
                 case "export" -> version = fields.number();
                 case "root" -> root = fields.path();
+                case "chroot" -> chroot = fields.text("a path such as \"/app\"");
                 case "parentSequence" -> parentSequence = fields.int32();
                 case "gapAfter" -> gapAfter = fields.text("a zxid such as \"0x1f\"");
                 default -> fields.skip();
@@ -63,6 +67,6 @@ public record ExportHeader(String root, int parentSequence, String gapAfter) {
         } else if (version != VERSION) {
             throw new IOException("\"export\" is " + version + "; this release reads only version " + VERSION);
         }
-        return new ExportHeader(root, parentSequence, gapAfter);
+        return new ExportHeader(root, chroot, parentSequence, gapAfter);
     }
 }

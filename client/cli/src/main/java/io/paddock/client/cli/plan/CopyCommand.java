@@ -14,15 +14,20 @@ import java.util.Set;
 /** {@code cp} and {@code mv}: import a subtree of the same ensemble. A move adds a second plan, which removes what was read of the source. */
 public final class CopyCommand implements Command {
 
+    private static final String RESUME = "Finish an interrupted run; the destination keeps all its znodes";
+
     private static final CommandSpec COPY = PlanCommands.withSharedOptions(CommandSpec.of(
-                    "cp", "[--overwrite] [--dry-run] source destination", "Copies a subtree with its ACLs."))
+                    "cp", "[--overwrite] [--resume] [--dry-run] source destination", "Copies a subtree with its ACLs."))
             .longOption("overwrite", null, "Replace the data and ACL of existing znodes")
+            .longOption("resume", null, RESUME)
             .examples("cp /app /app-copy")
             .needs(2);
 
-    private static final CommandSpec MOVE = PlanCommands.withSharedOptions(
-                    CommandSpec.of("mv", "[--dry-run] source destination", "Moves a subtree with its ACLs."))
-            .examples("mv --dry-run /app /apps/old", "mv /app /apps/old")
+    private static final CommandSpec MOVE = PlanCommands.withSharedOptions(CommandSpec.of(
+                    "mv", "--persistent [--resume] [--dry-run] source destination", "Moves a subtree with its ACLs."))
+            .longOption("persistent", null, "Accept that TTL and container znodes become persistent")
+            .longOption("resume", null, RESUME)
+            .examples("mv --persistent --dry-run /app /apps/old", "mv --persistent /app /apps/old")
             .needs(2);
 
     private final boolean moves;
@@ -46,6 +51,7 @@ public final class CopyCommand implements Command {
 
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
+        in.rejectUnusedWords();
         String source = in.path();
         String destination = PathCheck.valid(in.pathWord(1));
         String chroot = in.client().chroot();
@@ -55,6 +61,11 @@ public final class CopyCommand implements Command {
                     "Name the new path of the top znode, outside the source.");
         } else if (Plan.isSystem(chroot + destination) || (moves && Plan.isSystem(chroot + source))) {
             throw refusal("/zookeeper belongs to the server", null);
+        } else if (moves && !in.has("persistent")) {
+            throw refusal(
+                    "servers do not show TTLs or container flags, so every moved znode becomes persistent."
+                            + " Add --persistent to accept that",
+                    null);
         }
         PlanCommands.run(in, destination, moves ? "moved" : "copied", run -> {
             try (SortedZnodes znodes = new SortedZnodes();
@@ -63,12 +74,26 @@ public final class CopyCommand implements Command {
                     throw RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.EXISTS, source);
                 }
                 requireCopyable(source, znodes);
-                in.output()
-                        .error("Servers do not show TTLs or container flags. If a znode in " + source
-                                + " has one, its copy is persistent.");
+                requireNew(in, destination);
+                if (!moves) {
+                    in.output()
+                            .error("Servers do not show TTLs or container flags. If a znode in " + source
+                                    + " has one, its copy is persistent.");
+                }
                 run.copy(znodes, moves ? new Plan(source, chroot, znodes, nothing, Set.of(Plan.Rule.PRUNE)) : null);
             }
         });
+    }
+
+    /** Unix would put the source below an existing destination. A plan would merge the two, which no command can undo. */
+    private void requireNew(Invocation in, String destination) throws CommandFailure, InterruptedException {
+        if (!in.has("resume")
+                && !in.has("overwrite")
+                && in.blocking().exists(destination).isPresent()) {
+            throw refusal(
+                    destination + " already exists",
+                    "Name the new path of the top znode. --resume finishes an interrupted run.");
+        }
     }
 
     private void requireCopyable(String source, SortedZnodes znodes) throws CommandFailure {

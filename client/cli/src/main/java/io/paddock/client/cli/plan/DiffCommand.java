@@ -54,6 +54,7 @@ public final class DiffCommand implements Command {
 
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
+        in.rejectUnusedWords();
         if (in.has(CONFIGURATION)
                 && in.word(0).startsWith(OTHER_ENSEMBLE) == in.word(1).startsWith(OTHER_ENSEMBLE)) {
             throw new CommandFailure("--" + CONFIGURATION

@@ -86,7 +86,8 @@ final class ImportCheck {
             throw new IOException(refusal + "this export skipped unreadable znodes");
         } else if (file.ending() == ExportReader.Ending.UNMARKED) {
             throw new IOException(refusal
-                    + "the file may be cut off. If it has every znode, end it with the line {\"complete\":true}");
+                    + "the file may be cut off, or from a release that did not mark skipped znodes. Export it again."
+                    + " End a handwritten file with the line {\"complete\":true}");
         } else if (file.header().gapAfter() != null) {
             throw new IOException(refusal + "its source lacks transactions");
         } else if (znodes.size() == 0) {

@@ -5,7 +5,9 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.PathCheck;
+import io.paddock.client.cli.export.ExportHeader;
 import io.paddock.client.cli.export.ExportReader;
+import io.paddock.client.cli.export.JsonFields;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -30,12 +32,18 @@ public final class ImportCommand implements Command {
 
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
+        if (in.has("prune")) {
+            in.rejectUnusedWords();
+        }
         Path file = Path.of(in.word(0));
         String destination = in.count() > 1 ? PathCheck.valid(in.pathWord(1)) : null;
         try (ImportFile source = ImportFile.open(file)) {
             String root;
             try (ExportReader export = source.read()) {
                 root = destination == null ? export.header().root() : destination;
+                if (in.has("prune")) {
+                    requireIntendedRoot(export.header(), in.client().chroot(), root, destination != null);
+                }
             }
             PlanCommands.run(in, root, "imported", run -> {
                 try {
@@ -49,6 +57,28 @@ public final class ImportCommand implements Command {
         } catch (IOException e) {
             throw unusable(file, e);
         }
+    }
+
+    /** The header's root names another subtree under another chroot, so a forgotten chroot must not select what is pruned. */
+    private static void requireIntendedRoot(ExportHeader header, String chroot, String root, boolean isNamed)
+            throws CommandFailure {
+        boolean isServerRoot = chroot.isEmpty() && root.equals("/");
+        if (!header.chroot().equals(chroot) && (isServerRoot || !isNamed)) {
+            throw new CommandFailure(
+                    "Cannot prune " + root + ": the file has " + describe(header.chroot()) + ", but the session has "
+                            + describe(chroot) + ". Nothing was imported.",
+                    isServerRoot
+                            ? "Connect with the file's chroot, or remove \"chroot\" from the file's first line."
+                            : "Connect with the file's chroot, or name the path after the file.");
+        } else if (isServerRoot && !isNamed) {
+            throw new CommandFailure(
+                    "Cannot prune the whole ensemble unless the command names /. Nothing was imported.",
+                    "Name the path after the file.");
+        }
+    }
+
+    private static String describe(String chroot) {
+        return chroot.isEmpty() ? "no chroot" : "the chroot " + JsonFields.quote(chroot);
     }
 
     private static CommandFailure unusable(Path file, IOException e) throws InterruptedException {

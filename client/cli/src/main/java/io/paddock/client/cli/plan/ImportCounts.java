@@ -54,6 +54,12 @@ final class ImportCounts {
     /** True if a failure has prevented every write. */
     boolean untouched;
 
+    /** True if a plan with {@code --prune} refuses a znode of the file. */
+    boolean pruneRefused;
+
+    /** True once a move that removes its source in a later transaction has written its whole copy. */
+    boolean copied;
+
     /** True if a failure has prevented every removal. */
     boolean removalsSkipped;
 

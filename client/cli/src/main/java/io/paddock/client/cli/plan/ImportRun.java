@@ -32,9 +32,11 @@ final class ImportRun {
     /**
      * The choices of the user.
      *
+     * @param atomic whether a plan that fits into one transaction is applied completely or not at all
      * @param requestBytesMax the client's {@code jute.maxbuffer}, which is all that it knows of the servers' limit
      */
-    record Options(boolean overwrite, boolean prune, boolean dry, long counterSteps, int requestBytesMax) {}
+    record Options(
+            boolean overwrite, boolean prune, boolean dry, boolean atomic, long counterSteps, int requestBytesMax) {}
 
     private final Client client;
     private final Output output;
@@ -91,8 +93,7 @@ final class ImportRun {
                 SortedZnodes existing = new SortedZnodes()) {
             Plan plan = plan(existing, wanted);
             List<Plan> plans = removal == null ? List.of(plan) : List.of(plan, removal);
-            PlanWriter writer = new PlanWriter(
-                    client, window, counts, permissions, output.progress(), options.requestBytesMax, plans);
+            PlanWriter writer = new PlanWriter(client, window, counts, permissions, output.progress(), options, plans);
             counts.removes = options.prune || removal != null;
             counts.planned = true;
             for (Plan part : plans) {
@@ -102,7 +103,7 @@ final class ImportRun {
                 });
             }
             counts.atomic = writer.isAtomic();
-            if (header == null && counts.failures > 0) {
+            if (counts.pruneRefused || (header == null && counts.failures > 0)) {
                 counts.untouched = true;
             } else if (options.dry) {
                 raiseNumbers(plan, header);
@@ -136,6 +137,9 @@ final class ImportRun {
         if (options.dry) {
             preview.accept(entry);
         }
+        // A removed znode may be the only copy of what the refused znode was meant to replace.
+        counts.pruneRefused |=
+                options.prune && entry.after() != null && entry.action().isRefusal();
         switch (entry.action()) {
             case ADD, CHANGE, REMOVE -> {
                 if (options.dry) {

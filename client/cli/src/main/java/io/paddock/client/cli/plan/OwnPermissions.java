@@ -35,11 +35,7 @@ final class OwnPermissions {
      * @param acl null for the ACL that the znode has on the server
      */
     int estimate(String path, List<Acl> acl) throws InterruptedException {
-        if (identities == null) {
-            // ZooKeeper before 3.7 closes the connection on whoAmI. If the identities are unknown, every ACL entry is
-            // assumed to match.
-            identities = raisesVersions(path) ? orIfRefused(client.whoAmI(), List.of()) : List.of();
-        }
+        requestIdentities(path);
         int granted = identities.stream().anyMatch(own -> own.scheme().equals("super")) ? Acl.ALL : 0;
         for (Acl entry :
                 acl != null ? acl : orIfRefused(client.getAcl(path).thenApply(read -> read.acl()), List.<Acl>of())) {
@@ -49,6 +45,35 @@ final class OwnPermissions {
                     : 0;
         }
         return granted;
+    }
+
+    /**
+     * Like {@link #estimate} for a new ACL, but ignores the entries that may not match. Those are all entries with an identity if the
+     * client's identities are unknown, and an entry that gives a user of the old ACL another password.
+     */
+    int estimateLowest(String path, List<Acl> old, List<Acl> wanted) throws InterruptedException {
+        requestIdentities(path);
+        return estimate(
+                path,
+                wanted.stream()
+                        .filter(entry -> entry.id().scheme().equals("world")
+                                || (!identities.isEmpty() && old.stream().noneMatch(was -> hasOtherHash(was, entry))))
+                        .toList());
+    }
+
+    private static boolean hasOtherHash(Acl one, Acl other) {
+        return !one.id().equals(other.id())
+                && PasswordHashes.omit(one)
+                        .id()
+                        .equals(PasswordHashes.omit(other).id());
+    }
+
+    private void requestIdentities(String path) throws InterruptedException {
+        if (identities == null) {
+            // ZooKeeper before 3.7 closes the connection on whoAmI. If the identities are unknown, every ACL entry is
+            // assumed to match.
+            identities = raisesVersions(path) ? orIfRefused(client.whoAmI(), List.of()) : List.of();
+        }
     }
 
     <T> T orIfRefused(CompletableFuture<T> request, T fallback) throws InterruptedException {

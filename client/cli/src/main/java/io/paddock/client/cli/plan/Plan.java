@@ -49,7 +49,14 @@ record Plan(String root, String chroot, SortedZnodes before, SortedZnodes after,
         /** An ephemeral znode has the path of a persistent one. */
         OCCUPIED,
         /** An ancestor was refused. */
-        BELOW_REFUSED
+        BELOW_REFUSED;
+
+        boolean isRefusal() {
+            return switch (this) {
+                case ADD, CHANGE, REMOVE, SAME, EPHEMERAL, SPARE -> false;
+                case DIFFERS, UNREADABLE, LACKS_HASH, OCCUPIED, BELOW_REFUSED -> true;
+            };
+        }
     }
 
     /** A znode is null on the side that lacks it. The flags are false unless both sides are known. */

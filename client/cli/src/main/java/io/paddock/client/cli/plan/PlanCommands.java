@@ -36,6 +36,7 @@ final class PlanCommands {
                 in.has("overwrite"),
                 in.has("prune"),
                 dry,
+                true,
                 budget,
                 in.connection().settings().replyBytesMax());
         ImportRun run =
@@ -53,7 +54,8 @@ final class PlanCommands {
                                             + " bytes. If the servers' jute.maxbuffer is lower, give the shell the same setting.");
                 }
                 in.output()
-                        .hint("Run the command again to resume; it skips znodes that are already " + participle + ".");
+                        .hint("Run the command again " + (takes(in, "resume") ? "with --resume" : "to resume")
+                                + "; it skips znodes that are already " + participle + ".");
             }
             if (e instanceof UncheckedIOException) {
                 throw failure(e.getMessage());
@@ -67,7 +69,9 @@ final class PlanCommands {
             counts.numberNotes(dry, budget).forEach(in.output()::error);
         }
         if (dry && !counts.atomic && !in.output().isQuiet()) {
-            in.output().error("The plan is not atomic, because it changes an ACL or exceeds one transaction.");
+            in.output()
+                    .error(
+                            "The plan is not atomic, because it changes an ACL, exceeds one transaction, or moves counters or versions.");
         }
         String incomplete = "The " + (participle.equals("imported") ? "import" : "copy") + " is incomplete: ";
         if (counts.failures > 0) {
@@ -76,7 +80,11 @@ final class PlanCommands {
                             + (counts.untouched
                                     ? " Nothing was changed."
                                     : counts.removalsSkipped ? " Nothing was removed." : ""),
-                    advice(in, counts));
+                    advice(in, root, counts));
+        } else if (counts.removalsSkipped) {
+            throw new CommandFailure(
+                    incomplete + "some sequence counters or versions stay too low; see above. Nothing was removed.",
+                    "Correct the cause and add --resume, or accept the copy and delete the source with deleteall.");
         } else if (counts.numberWarnings > 0) {
             throw new CommandFailure(incomplete + "some sequence counters or versions stay too low; see above.");
         } else if (counts.lostTtls) {
@@ -101,8 +109,12 @@ final class PlanCommands {
         return Long.parseLong(text);
     }
 
+    private static boolean takes(Invocation in, String option) {
+        return in.spec().parserOptions(false).hasOption(option);
+    }
+
     /** Returns null if the errors need no advice. */
-    private static String advice(Invocation in, ImportCounts counts) {
+    private static String advice(Invocation in, String root, ImportCounts counts) {
         StringJoiner advice = new StringJoiner(" ");
         if (counts.denied) {
             advice.add("Run addauth as a user with all permissions on these znodes and their parents.");
@@ -110,11 +122,19 @@ final class PlanCommands {
         if (counts.lacksParent) {
             advice.add("Create the missing parent first, with create -p.");
         }
-        if (counts.changed) {
+        if (counts.changed && counts.copied && counts.removalsSkipped && !in.has("resume")) {
+            // A resumed move would keep the copies of deleted znodes. After an earlier run, the source may not be
+            // whole.
+            advice.add("The source is whole, and its copy is outdated. Stop the source's writers, delete " + root
+                    + " with deleteall, and repeat the move.");
+        } else if (counts.changed) {
             advice.add("Review the new plan with --dry-run.");
         }
-        if (counts.replaceable && in.spec().parserOptions(false).hasOption("overwrite")) {
+        if (counts.replaceable && takes(in, "overwrite")) {
             advice.add("--overwrite replaces znodes that differ.");
+        }
+        if (counts.pruneRefused) {
+            advice.add("--prune changes nothing while a znode of the file is refused.");
         }
         return advice.length() == 0 ? null : advice.toString();
     }

@@ -11,13 +11,17 @@ import io.paddock.client.cli.export.ExportedNode.Numbers;
 import io.paddock.client.cli.output.Progress;
 import io.paddock.client.cli.plan.Plan.Action;
 import io.paddock.client.cli.plan.Plan.Entry;
+import io.paddock.client.cli.subtree.Step;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Stat;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +32,7 @@ import java.util.stream.Collectors;
 
 /**
  * Sends the writes of a plan, in one transaction if they fit. Otherwise it sends batches, and the removals come last and only if no other
- * write has failed.
+ * write has failed. A move raises the numbers of the copy before it removes the source, because only the source has those numbers.
  *
  * <p>Each write carries the data version that the plan saw. That version does not show a new ACL, or a znode that was deleted and created
  * again, and the protocol has no check for those. So the writer also compares each znode's stat just before the transaction.
@@ -47,8 +51,9 @@ final class PlanWriter {
     private static final int AUTH_ENTRY_BYTES = 256;
 
     private static final int CHILD_PERMISSIONS = Acl.CREATE | Acl.DELETE;
+    private static final int WRITE_PERMISSIONS = Acl.WRITE | CHILD_PERMISSIONS;
 
-    /** Runs between the other writes and the removals of a large plan, and after the transaction of a small one. */
+    /** Runs between the other writes and the removals, or after the only transaction. */
     interface AfterCopy {
         void run() throws InterruptedException;
     }
@@ -59,19 +64,29 @@ final class PlanWriter {
     private final OwnPermissions permissions;
     private final Progress progress;
     private final int transactionBytesMax;
+    private final boolean mayBeAtomic;
     private final List<Plan> plans;
 
     private final List<Entry> batch = new ArrayList<>();
     private long batchBytes;
 
     /** The changes whose new ACL would deny the writes below them. */
-    private final List<Entry> lastAcls = new ArrayList<>();
+    private final Map<String, Entry> lastAcls = new LinkedHashMap<>();
+
+    /** The paths in {@link #lastAcls} with a child that a repeated command must still create or remove. */
+    private final Set<String> unfinished = new HashSet<>();
 
     private long planBytes;
     private long writes;
     private boolean changesAcl;
     private boolean removes;
     private boolean ttlsDisabled;
+
+    // For a move: the sum of the source's sequence counters, the creates that advance those of the copy, and whether
+    // other numbers differ.
+    private long sourceCounters;
+    private long childCreates;
+    private boolean otherNumbersDiffer;
 
     /** @param plans an import has 1 plan; a move has the copy and the removal of the source */
     PlanWriter(
@@ -80,41 +95,58 @@ final class PlanWriter {
             ImportCounts counts,
             OwnPermissions permissions,
             Progress progress,
-            int requestBytesMax,
+            ImportRun.Options options,
             List<Plan> plans) {
         this.client = client;
         this.window = window;
         this.counts = counts;
         this.permissions = permissions;
         this.progress = progress;
-        this.transactionBytesMax = Math.min(requestBytesMax, TRANSACTION_BYTES_MAX);
+        this.transactionBytesMax = Math.min(options.requestBytesMax(), TRANSACTION_BYTES_MAX);
+        this.mayBeAtomic = options.atomic();
         this.plans = plans;
     }
 
     /** Must see every entry before {@link #write} is called. */
-    void measure(Entry entry) {
+    void measure(Entry entry) throws InterruptedException {
         if (isSent(entry)) {
             planBytes += bytesOf(entry);
             writes += entry.action() == Action.CHANGE && !entry.sameData() && !entry.sameAcl() ? 2 : 1;
             changesAcl |= entry.action() == Action.CHANGE && !entry.sameAcl();
             removes |= entry.action() == Action.REMOVE;
         }
+        if (isMove() && entry.action() == Action.ADD) {
+            Numbers wanted = entry.after().numbers();
+            sourceCounters += Integer.toUnsignedLong(wanted.nextSequence());
+            childCreates += entry.after().path().equals("/") ? 0 : 1;
+            otherNumbersDiffer |= wanted.dataVersion() != 0 && permissions.raisesVersions(entry.path());
+        }
+        otherNumbersDiffer |= isMove() && entry.action() == Action.SAME; // An earlier run may not have raised them.
     }
 
-    /** The protocol allows no {@code setAcl} in a transaction. */
+    private boolean isMove() {
+        return plans.size() > 1;
+    }
+
+    /** No counter is below the number of its znode's children, so the sums are equal only if the creates reach every counter. */
+    private boolean movesNumbers() {
+        return otherNumbersDiffer || sourceCounters != childCreates;
+    }
+
+    /** The protocol allows no {@code setAcl} in a transaction, and no request that raises numbers. */
     boolean isAtomic() {
-        return writes <= 1 || (fits() && !changesAcl);
+        return writes <= 1 || (fits() && !changesAcl && !movesNumbers());
     }
 
     private boolean fits() {
-        return planBytes <= transactionBytesMax;
+        return mayBeAtomic && planBytes <= transactionBytesMax;
     }
 
     /** A move relies on a copy that existed before, so it checks that copy. */
     private boolean isSent(Entry entry) {
         return switch (entry.action()) {
             case ADD, CHANGE, REMOVE -> true;
-            case SAME -> plans.size() > 1;
+            case SAME -> isMove();
             default -> false;
         };
     }
@@ -135,26 +167,46 @@ final class PlanWriter {
 
     void write(AfterCopy afterCopy) throws InterruptedException {
         long failures = counts.failures;
-        if (fits()) {
-            inBatches("Writing", entry -> true, this::commit);
-            if (counts.untouched) {
-                return;
-            }
-            afterCopy.run();
-        } else {
-            inBatches("Writing", entry -> entry.action() != Action.REMOVE, this::commit);
-            afterCopy.run();
-            Predicate<Entry> isRemoval = entry -> entry.action() == Action.REMOVE;
-            if (removes && counts.failures == failures) {
-                inBatches("Checking", isRemoval, () -> unchanged(batch, false));
-            }
-            if (removes && counts.failures == failures) {
-                inBatches("Removing", isRemoval, this::commit);
-            } else if (removes) {
-                counts.removalsSkipped = true;
-            }
+        boolean together = fits() && !movesNumbers();
+        inBatches("Writing", entry -> together || entry.action() != Action.REMOVE, this::commit);
+        if (counts.untouched) {
+            return;
+        }
+        afterCopy.run();
+        if (removes && !together) {
+            remove(failures);
         }
         setLastAcls();
+    }
+
+    /** @param failures the number of failures before the first write */
+    private void remove(long failures) throws InterruptedException {
+        Predicate<Entry> isRemoval = entry -> entry.action() == Action.REMOVE;
+        counts.copied = isMove() && counts.failures == failures;
+        boolean lacksNumbers = isMove() && counts.numberWarnings > 0;
+        if (!fits() && !lacksNumbers && counts.failures == failures) {
+            inBatches("Checking", isRemoval, () -> unchanged(batch, false));
+        }
+        if (!lacksNumbers && counts.failures == failures) {
+            inBatches("Removing", isRemoval, this::commit);
+            // If the one transaction of a small move has failed, the copy still exists.
+            counts.removalsSkipped = counts.untouched;
+            counts.untouched = false;
+        } else {
+            counts.removalsSkipped = true;
+            if (!lastAcls.isEmpty()) {
+                inBatches("Checking", isRemoval, () -> batch.forEach(this::noteUnfinished));
+            }
+        }
+    }
+
+    private void noteUnfinished(Entry entry) {
+        if (entry.action() == Action.ADD || entry.action() == Action.REMOVE) {
+            String parent = Step.parentOf(entry.path());
+            if (lastAcls.containsKey(parent)) {
+                unfinished.add(parent);
+            }
+        }
     }
 
     /** Works on the current batch. */
@@ -196,8 +248,8 @@ final class PlanWriter {
         }
         List<Entry> firstAcls = new ArrayList<>();
         for (Entry entry : entries) {
-            if (changesAcl(entry) && (granted(entry.after(), entry) & ~granted(entry.before(), entry)) != 0) {
-                firstAcls.add(entry); // The other writes may need the new permission.
+            if (changesAcl(entry) && aclComesFirst(entry)) {
+                firstAcls.add(entry);
             }
         }
         Set<String> hasAcl = pathsOf(sendEach(firstAcls, this::setAcl));
@@ -212,24 +264,45 @@ final class PlanWriter {
                 count(entry);
             } else if (!fits()
                     && (granted(entry.before(), entry) & ~granted(entry.after(), entry) & CHILD_PERMISSIONS) != 0) {
-                lastAcls.add(new Entry(
-                        Action.CHANGE,
+                lastAcls.put(
                         entry.path(),
-                        entry.before(),
-                        entry.after().withoutData(),
-                        true,
-                        false));
+                        new Entry(
+                                Action.CHANGE,
+                                entry.path(),
+                                entry.before(),
+                                entry.after().withoutData(),
+                                true,
+                                false));
             } else {
                 nextAcls.add(entry);
             }
         }
+        if (counts.failures > failures) {
+            Set<String> done = pathsOf(written);
+            batch.stream().filter(entry -> !done.contains(entry.path())).forEach(this::noteUnfinished);
+        }
         sendEach(nextAcls, this::setAcl).forEach(this::count);
     }
 
+    /** The other writes may need a new permission. New data may be a secret, which the old ACL must not expose. */
+    private boolean aclComesFirst(Entry entry) throws InterruptedException {
+        if ((granted(entry.after(), entry) & ~granted(entry.before(), entry)) != 0) {
+            return true;
+        }
+        int kept = permissions.estimateLowest(
+                entry.path(), entry.before().acl(), entry.after().acl());
+        return !entry.sameData() && (kept & WRITE_PERMISSIONS) == WRITE_PERMISSIONS;
+    }
+
     private void setLastAcls() throws InterruptedException {
+        for (String path : unfinished) {
+            lastAcls.remove(path);
+            counts.fail(
+                    path + " keeps its old ACL, because the new ACL would deny the remaining writes of its children");
+        }
         if (!lastAcls.isEmpty()) {
             List<Entry> same = compare(
-                    lastAcls,
+                    List.copyOf(lastAcls.values()),
                     (entry, now) -> now != null
                             && now.ctime() == entry.before().edition().ctime());
             sendEach(same, this::setAcl).forEach(this::count);
@@ -241,7 +314,7 @@ final class PlanWriter {
     }
 
     private int granted(ExportedNode node, Entry entry) throws InterruptedException {
-        return permissions.estimate(entry.path(), node.acl()) & (Acl.WRITE | CHILD_PERMISSIONS);
+        return permissions.estimate(entry.path(), node.acl()) & WRITE_PERMISSIONS;
     }
 
     private static Set<String> pathsOf(List<Entry> entries) {
@@ -283,7 +356,7 @@ final class PlanWriter {
                 if (entry.before() != null && !isUnchanged.test(entry, now)) {
                     counts.failAsChanged(entry.path());
                 } else if (entry.before() != null && now == null) {
-                    count(entry); // Nothing is left to remove.
+                    onAlreadyRemoved(entry);
                 } else {
                     unchanged.add(entry);
                 }
@@ -292,6 +365,18 @@ final class PlanWriter {
             }
         }
         return unchanged;
+    }
+
+    /** The server removes a container or TTL znode that the move has emptied. Any other znode was deleted by a client, and lives on as its copy. */
+    private void onAlreadyRemoved(Entry entry) {
+        String message = entry.path() + " was deleted during the move, but its copy remains";
+        if (isMove() && entry.before().numbers().nextSequence() == 0) {
+            counts.fail(message);
+            return;
+        } else if (isMove()) {
+            counts.warn(message);
+        }
+        count(entry);
     }
 
     /** Returns the entries that were written. In a large plan, a refused write does not hold back the rest of its batch. */

@@ -56,20 +56,22 @@ public record SubtreeImport(
             boolean replaceable,
             boolean denied) {}
 
-    /** Runs the import. Writes no znode unless the export is complete and valid. */
+    /** Runs the import. Writes no znode unless the export is complete and valid. A refused znode does not hold back the others. */
     public Counts run(Export export, Preview preview) throws IOException, InterruptedException {
         try (ImportFile source = ImportFile.of(export)) {
             ImportRun.Options options = new ImportRun.Options(
-                    overwrite, false, dryRun, counterSteps, Integer.getInteger("jute.maxbuffer", Integer.MAX_VALUE));
+                    overwrite,
+                    false,
+                    dryRun,
+                    false,
+                    counterSteps,
+                    Integer.getInteger("jute.maxbuffer", Integer.MAX_VALUE));
             ImportRun run = new ImportRun(client, output, root, options, entry -> {
                 if (entry.action() == Action.ADD || entry.action() == Action.CHANGE) {
                     preview.onWrite(entry.path(), entry.action() == Action.CHANGE);
                 }
             });
             run.importFile(source);
-            if (run.counts().untouched) {
-                output.error("Nothing was changed, because the server applies these writes only together.");
-            }
             ImportCounts counts = run.counts();
             return new Counts(
                     counts.created,

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ExportFileTest {
 
-    private static final ExportHeader HEADER = new ExportHeader("/app");
+    private static final ExportHeader HEADER = new ExportHeader("/app", "");
     private static final Edition EDITION = new Edition(1, 0, 10, 20);
 
     @TempDir
@@ -154,7 +154,7 @@ class ExportFileTest {
 
     @Test
     void thePartOfAnotherExportIsNotContinued() throws IOException, CommandFailure {
-        try (ExportFile other = ExportFile.open(file, new ExportHeader("/other"), false, false)) {
+        try (ExportFile other = ExportFile.open(file, new ExportHeader("/other", ""), false, false)) {
             other.write(node("/"));
         }
         assertThatThrownBy(() -> ExportFile.open(file, HEADER, true, false)).isInstanceOf(CommandFailure.class);

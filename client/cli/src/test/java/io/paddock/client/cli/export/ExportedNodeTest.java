@@ -86,7 +86,7 @@ class ExportedNodeTest {
 
     @Test
     void theHeaderIsThatOfAnExport() throws IOException {
-        ExportHeader header = new ExportHeader("/app");
+        ExportHeader header = new ExportHeader("/app", "/chroot");
         assertThat(ExportHeader.parse(header.line())).isEqualTo(header);
         assertThatThrownBy(() -> ExportHeader.parse("{\"export\":2,\"root\":\"/\"}"))
                 .isInstanceOf(IOException.class);

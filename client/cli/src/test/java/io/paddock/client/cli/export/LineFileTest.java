@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LineFileTest {
 
-    private static final String EXPORT = new ExportHeader("/a").line()
+    private static final String EXPORT = new ExportHeader("/a", "").line()
             + new ExportedNode(
                             "/b", "say \"\u00e4\",\r\n\tor not".getBytes(StandardCharsets.UTF_8), Acl.OPEN, null, false)
                     .line();

@@ -33,7 +33,7 @@ class ImportRunTest {
             server(),
             new Output(new StreamSink(shown, shown, false, false), Format.TEXT, Style.PLAIN, false),
             "/copy",
-            new ImportRun.Options(false, false, false, SubtreeImport.COUNTER_STEPS, Integer.MAX_VALUE),
+            new ImportRun.Options(false, false, false, true, SubtreeImport.COUNTER_STEPS, Integer.MAX_VALUE),
             entry -> {});
 
     @Test

@@ -135,7 +135,7 @@ class PlanTest {
         }
 
         private void write(String... znodes) throws IOException {
-            StringBuilder text = new StringBuilder("{\"export\":1,\"root\":\"/app\"}\n");
+            StringBuilder text = new StringBuilder("{\"export\":1,\"root\":\"/app\",\"chroot\":\"" + chroot + "\"}\n");
             for (String znode : znodes) {
                 String[] parts = znode.split("=", 2);
                 text.append("{\"path\":\"" + parts[0] + "\",\"data\":\"" + parts[1] + "\"," + OPEN + "}\n");
@@ -309,7 +309,7 @@ class PlanTest {
             List<String> before = tree("/app");
             for (int kept = 1; kept < lines.size(); kept++) {
                 Files.write(file, lines.subList(0, kept));
-                assertThat(run("import --prune FILE").err()).contains("may be cut off");
+                assertThat(run("import --prune FILE").err()).contains("may be cut off", "Export it again");
             }
             Files.write(
                     file,
@@ -324,32 +324,74 @@ class PlanTest {
             assertThat(tree("/app")).isEqualTo(before);
 
             Files.write(file, lines);
-            run(BOB, "import --prune FILE");
+            run(BOB, "import --overwrite --prune FILE");
             assertThat(tree("/app")).containsExactly("/app=", "/app/a=", "/app/a/b=", "/app/c=");
         }
 
         @Test
-        void aPruneSparesEphemeralUnreadableAndSkippedZnodesWithTheirAncestors() throws Exception {
+        void aPruneSparesEphemeralAndUnreadableZnodesWithTheirAncestors() throws Exception {
             create("/app=", "/app/l=", "/app/l/m=", "/app/l/m/stale=", "/app/l-x=", "/app/p=", "/app/p/secret=");
-            create("/app/skipped=", "/app/skipped/child=");
             client.create(NewNode.ephemeral("/app/l/m/z").data(""));
             run(BOB, "setAcl /app/p/secret auth::cdrwa");
             write("/=");
-            String masked = "{\"path\":\"/skipped\",\"acl\":[{\"scheme\":\"digest\",\"id\":\"ann:x\",\"perms\":31}]}\n";
-            Files.writeString(file, Files.readString(file) + masked + END);
 
             assertThat(run("import --overwrite --prune FILE").out())
-                    .isEqualTo("Created 0, replaced 0, removed 2, 1 is the same, 5 spared, 2 refused\n");
+                    .isEqualTo("Created 0, replaced 0, removed 2, 1 is the same, 4 spared, 1 refused\n");
             assertThat(tree("/app"))
-                    .containsExactly(
-                            "/app=",
-                            "/app/l=",
-                            "/app/l/m=",
-                            "/app/l/m/z=",
-                            "/app/p=",
-                            "/app/p/secret=",
-                            "/app/skipped=",
-                            "/app/skipped/child=");
+                    .containsExactly("/app=", "/app/l=", "/app/l/m=", "/app/l/m/z=", "/app/p=", "/app/p/secret=");
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"omitted hash", "masked hash", "occupied", "differs", "unreadable"})
+        void aPruneChangesNothingIfAZnodeOfTheFileIsRefused(String refusal) throws Exception {
+            create("/app=", "/app/db=only copy");
+            write("/=", "/added=", "/database=new");
+            String text = Files.readString(file);
+            String world = "(\"/database\".*)\"world\",\"id\":\"anyone\"";
+            switch (refusal) {
+                case "omitted hash" -> text = text.replaceFirst(world, "$1\"digest\",\"id\":\"ann\"");
+                case "masked hash" -> {
+                    create("/app/database=new", "/app/database/child=");
+                    text = text.replaceFirst(world, "$1\"digest\",\"id\":\"ann:x\"");
+                }
+                case "occupied" ->
+                    client.create(NewNode.ephemeral("/app/database").data(""));
+                case "differs" -> create("/app/database=old");
+                default -> run(BOB, "create /app/database old auth::cdrwa");
+            }
+            Files.writeString(file, text);
+            List<String> before = tree("/app");
+            for (String dry : List.of("--dry-run ", "")) {
+                ShellOutcome outcome = run(
+                        "import --prune --json " + dry + (refusal.equals("differs") ? "" : "--overwrite ") + "FILE");
+                assertThat(outcome.err()).contains("Nothing was changed.", "--prune changes nothing");
+                assertThat(outcome.exitCode()).isEqualTo(1);
+            }
+            assertThat(tree("/app")).isEqualTo(before);
+        }
+
+        @Test
+        void aPruneDoesNotTakeItsPathFromAFileOfAnotherChroot() throws Exception {
+            create("/mine=");
+            run("export --reproducible / FILE");
+            String exported = chroot;
+            assertThat(run("import --prune FILE").exitCode()).isZero();
+            newChroot();
+            create("/other=");
+
+            for (String line : List.of("import --overwrite --prune FILE", "import --overwrite --prune FILE /")) {
+                assertThat(runOn(server.connectString(), line).err())
+                        .contains("the file has the chroot \"" + exported + "\", but the session has no chroot");
+            }
+            assertThat(run("import --prune FILE").err()).contains("Cannot prune /");
+            Files.writeString(file, Files.readString(file).replaceFirst(",\"chroot\":\"[^\"]*\"", ""));
+            assertThat(runOn(server.connectString(), "import --overwrite --prune FILE")
+                            .err())
+                    .contains("Cannot prune the whole ensemble");
+            assertThat(client.getChildren("/").names()).containsExactly("other");
+
+            assertThat(run("import --prune FILE /").exitCode()).isZero();
+            assertThat(client.getChildren("/").names()).containsExactly("mine");
         }
 
         @Test
@@ -359,14 +401,14 @@ class PlanTest {
             assertThat(file).content().contains("mine");
 
             Files.writeString(file, "{\"export\":1,\"root\":\"/\"}\n{\"path\":\"/\"," + OPEN + "}\n" + END);
-            assertThat(runOn(server.connectString(), "import --prune --dry-run FILE")
+            assertThat(runOn(server.connectString(), "import --overwrite --prune --dry-run FILE /")
                             .out())
                     .contains("removed " + chroot + "/zookeeper\n")
                     .doesNotContain("removed /zookeeper");
-            assertThat(runOn(server.connectString() + "/zookeeper", "import --prune --dry-run FILE")
+            assertThat(runOn(server.connectString() + "/zookeeper", "import --overwrite --prune --dry-run FILE /")
                             .out())
                     .contains("would remove 0");
-            assertThat(runOn(server.connectString(), "mv /zookeeper/quota /quota")
+            assertThat(runOn(server.connectString(), "mv --persistent /zookeeper/quota /quota")
                             .err())
                     .contains("belongs to the server");
         }
@@ -402,11 +444,74 @@ class PlanTest {
             assertThat(run("diff /app file:FILE")).isEqualTo(new ShellOutcome(0, "", ""));
         }
 
+        @Test
+        void aClosingAclWaitsOnlyForTheRemainingWritesOfItsChildren() throws Exception {
+            create("/app=", "/app/closes=", "/app/closes/gone=", "/app/denies=", "/app/done=");
+            run("setAcl /app/denies world:anyone:ra");
+            write(
+                    "/=",
+                    "/1=" + LARGE,
+                    "/2=" + LARGE,
+                    "/3=" + LARGE,
+                    "/4=" + LARGE,
+                    "/closes=",
+                    "/done=",
+                    "/denies=",
+                    "/denies/child=");
+            String text = Files.readString(file).replaceAll("(\"/(closes|done)\".*)31", "$11");
+            Files.writeString(file, text.replaceFirst("(\"/denies\".*)31", "$117"));
+            assertThat(run("import --overwrite --prune FILE").err())
+                    .contains("/app/closes keeps its old ACL", "Nothing was removed.");
+            assertThat(client.getAcl("/app/done").acl()).isEqualTo(Acl.READ_ONLY);
+
+            Files.writeString(file, text);
+            assertThat(run("import --overwrite --prune FILE").exitCode()).isZero();
+            assertThat(run("diff /app file:FILE")).isEqualTo(new ShellOutcome(0, "", ""));
+        }
+
+        @Test
+        void newDataFollowsItsStricterAclUnlessThatAclMayDenyTheWrite() throws Exception {
+            create("/app=secret");
+            // The shell does not ask a ZooKeeper server for its identities, so there it can rely only on the world
+            // entry.
+            String acl = this instanceof OnPaddock ? "auth::cdrwa" : "auth::cdrwa,world:anyone:cdw";
+            run(BOB, "setAcl /app " + acl, "export /app FILE");
+            try (FaultyProxy proxy = new FaultyProxy(server.port())) {
+                for (int request = 2; request == 2 || proxy.hasActed(); request++) {
+                    clear();
+                    create("/app=public");
+                    AtomicBoolean exposed = new AtomicBoolean();
+                    proxy.beforeRequest(request, () -> exposed.set(isExposed()));
+                    assertThat(runOn(proxy.connectString() + chroot, BOB, "import --overwrite FILE")
+                                    .exitCode())
+                            .isZero();
+                    assertThat(exposed).as("at %d", request).isFalse();
+                }
+            }
+
+            run(BOB, "setAcl /app auth::cdrwa");
+            write("/=rotated");
+            Files.writeString(
+                    file,
+                    Files.readString(file)
+                            .replace("\"world\",\"id\":\"anyone\"", "\"digest\",\"id\":\"bob:b3RoZXI=\""));
+            assertThat(run(BOB, "import --overwrite FILE").out()).startsWith("Created 0, replaced 1,");
+        }
+
+        private boolean isExposed() {
+            try {
+                return client.getData("/app").text().equals("secret")
+                        && client.getAcl("/app").acl().equals(Acl.OPEN);
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
         @ParameterizedTest
         @ValueSource(strings = {"set", "setAcl", "recreate", "child", "create"})
         void aChangeAfterThePlanFailsTheWholeImport(String change) throws Exception {
             write("/=", "/a=new", "/b=new");
-            String command = "import --overwrite --prune FILE";
+            String command = "import --overwrite --prune FILE /app";
             try (FaultyProxy proxy = new FaultyProxy(server.port())) {
                 create("/app=", "/app/a=old", "/app/gone=old");
                 runOn(proxy.connectString() + chroot, command);
@@ -448,13 +553,15 @@ class PlanTest {
             client.delete(
                     client.create(NewNode.persistent("/app/n-").sequential()).path(), -1);
             run(BOB, "setAcl /app/b auth::cdrwa", "export /app FILE");
-            assertThat(run(BOB, "mv --dry-run /app /new").out()).contains("added /new/a\n", "removed /app\n");
-            assertThat(run(BOB, "cp /app /copy").exitCode()).isZero();
+            assertThat(run(BOB, "mv --persistent --dry-run /app /new").out())
+                    .contains("added /new/a\n", "removed /app\n");
+            ShellOutcome copied = run(BOB, "cp /app /copy");
+            assertThat(copied.err()).contains("TTL");
+            assertThat(copied.exitCode()).isZero();
 
-            ShellOutcome moved = run(BOB, "mv --json /app /new");
-            assertThat(moved.out()).contains("\"created\":5", "\"removed\":5", "\"atomic\":" + !large);
+            ShellOutcome moved = run(BOB, "mv --persistent --json /app /new");
+            assertThat(moved.out()).contains("\"created\":5", "\"removed\":5", "\"atomic\":false");
             assertThat(moved.exitCode()).as(moved.err()).isZero();
-            assertThat(moved.err()).contains("TTL");
             assertThat(tree("/app")).isEmpty();
             assertThat(run(BOB, "diff /new file:FILE", "diff /copy file:FILE")).isEqualTo(new ShellOutcome(0, "", ""));
             assertThat(client.create(NewNode.persistent("/new/n-").sequential()).name())
@@ -467,22 +574,124 @@ class PlanTest {
         }
 
         @Test
+        void aMoveNeedsConsentToLoseTtlsAndContainerFlags() throws Exception {
+            create("/app=");
+            client.create(NewNode.container("/app/locks").data(""));
+            ShellOutcome refused = run("mv /app /new");
+            assertThat(refused.err()).contains("TTL", "Add --persistent", "Nothing was changed.");
+            assertThat(refused.exitCode()).isEqualTo(1);
+            assertThat(tree("/new")).isEmpty();
+
+            assertThat(run("mv --persistent --json /app /new").out()).contains("\"removed\":2", "\"atomic\":true");
+            assertThat(client.getData("/new").stat().czxid())
+                    .isEqualTo(client.getData("/").stat().pzxid());
+        }
+
+        @Test
+        void anExistingDestinationAndAThirdPathAreRefused() throws Exception {
+            create("/app=", "/app/a=1", "/archive=");
+            for (String command : List.of("mv --persistent", "cp")) {
+                assertThat(run(command + " /app /archive").err()).contains("/archive already exists");
+                assertThat(run(command + " /app /new /archive").err()).contains("Too many arguments");
+            }
+            assertThat(run("diff /app /app /archive").exitCode()).isEqualTo(2);
+            assertThat(tree("/archive")).containsExactly("/archive=");
+            assertThat(tree("/new")).isEmpty();
+            assertThat(run("cp --overwrite /app /archive").exitCode()).isZero();
+        }
+
+        /** Without ADMIN, Paddock too must advance the counter in steps. */
+        @Test
+        void aMoveKeepsItsSourceUntilTheCountersAreCopied() throws Exception {
+            createQueue();
+            run("setAcl /app world:anyone:cdrw");
+            ShellOutcome outcome = run("mv --persistent --counter-steps 1 /app /new");
+            assertThat(outcome.err()).contains("stay too low", "Nothing was removed.");
+            assertThat(outcome.exitCode()).isEqualTo(1);
+            assertThat(tree("/app")).containsExactly("/app=", "/app/item=");
+
+            assertThat(run("mv --persistent --resume /app /new").exitCode()).isZero();
+            assertQueueIsMoved();
+        }
+
+        @Test
+        void aSmallMoveThatLosesItsConnectionLosesNoCounter() throws Exception {
+            try (FaultyProxy proxy = new FaultyProxy(server.port())) {
+                createQueue();
+                runOn(proxy.connectString() + chroot, "mv --persistent /app /new");
+                int requests = proxy.requests();
+                for (int request = requests / 2; request < requests; request++) {
+                    clear();
+                    createQueue();
+                    proxy.cutAfterRequest(request);
+                    runOn(proxy.connectString() + chroot, "mv --persistent /app /new");
+                    run("mv --persistent --resume /app /new");
+                    assertQueueIsMoved();
+                }
+            }
+        }
+
+        private void createQueue() throws InterruptedException {
+            create("/app=", "/app/item=");
+            for (int i = 0; i < 3; i++) {
+                client.delete(
+                        client.create(NewNode.persistent("/app/n-").sequential())
+                                .path(),
+                        -1);
+            }
+        }
+
+        private void assertQueueIsMoved() throws InterruptedException {
+            assertThat(tree("/app")).isEmpty();
+            assertThat(tree("/new")).containsExactly("/new=", "/new/item=");
+            assertThat(client.create(NewNode.persistent("/new/n-").sequential()).name())
+                    .isEqualTo("n-0000000004");
+        }
+
+        @Test
+        void aLargeMoveNeverBringsADeletedZnodeBackSilently() throws Exception {
+            List<String> errors = new ArrayList<>();
+            try (FaultyProxy proxy = new FaultyProxy(server.port())) {
+                for (int request = 2; request == 2 || proxy.hasActed(); request++) {
+                    createSource(true);
+                    AtomicBoolean deleted = new AtomicBoolean();
+                    proxy.beforeRequest(request, () -> deleted.set(tryWrite("delete")));
+                    ShellOutcome outcome = runOn(proxy.connectString() + chroot, "mv --persistent --json /app /new");
+                    if (deleted.get() && client.exists("/new/b/c").isPresent()) {
+                        assertThat(outcome.exitCode()).as("at %d", request).isEqualTo(1);
+                        errors.add(outcome.err());
+                    }
+                    if (outcome.err().contains("The source is whole")) {
+                        assertThat(tree("/app")).hasSize(4);
+                    }
+                    clear();
+                }
+            }
+            assertThat(errors)
+                    .anyMatch(error -> error.contains("delete /new with deleteall"))
+                    .anyMatch(error -> error.contains("/app/b/c was deleted during the move"));
+        }
+
+        @Test
         void aMoveRefusesWhatItCannotCopy() throws Exception {
             create("/app=", "/app/a=1", "/taken=", "/taken/a=2");
-            assertThat(run("mv /app /app/a/b").err()).contains("overlap");
-            assertThat(run("mv /app/a /app").err()).contains("overlap");
-            assertThat(run("mv /app /taken").err()).contains("/taken/a already exists", "Nothing was changed.");
-            assertThat(run("mv /app /no/parent").err()).contains("Node does not exist", "Nothing was changed.");
-            assertThat(run("mv --dry-run /app /no/parent").exitCode()).isEqualTo(1);
+            assertThat(run("mv --persistent /app /app/a/b").err()).contains("overlap");
+            assertThat(run("mv --persistent /app/a /app").err()).contains("overlap");
+            assertThat(run("mv --persistent --resume /app /taken").err())
+                    .contains("/taken/a already exists", "Nothing was changed.");
+            assertThat(run("mv --persistent /app /no/parent").err())
+                    .contains("Node does not exist", "Nothing was changed.");
+            assertThat(run("mv --persistent --dry-run /app /no/parent").exitCode())
+                    .isEqualTo(1);
             client.create(NewNode.ephemeral("/app/lock"));
-            assertThat(run("mv /app /new").err()).contains("/app/lock is ephemeral");
+            assertThat(run("mv --persistent /app /new").err()).contains("/app/lock is ephemeral");
             client.delete("/app/lock", -1);
             client.create(NewNode.ephemeral("/lock").data("1"));
-            assertThat(run("mv /app/a /lock").err()).contains("exists as an ephemeral znode");
+            assertThat(run("mv --persistent --resume /app/a /lock").err()).contains("exists as an ephemeral znode");
             run(BOB, "setAcl /app/a auth::cdrwa");
-            assertThat(run("mv /app /new").err()).contains("no permission to read /app/a");
+            assertThat(run("mv --persistent /app /new").err()).contains("no permission to read /app/a");
             run(BOB, "setAcl /app/a auth::cdrwa,world:anyone:r");
-            assertThat(run("mv /app /new").err()).contains("masked");
+            assertThat(run("mv --persistent /app /new").err()).contains("masked");
             assertThat(tree("/app")).containsExactly("/app=", "/app/a=1");
             assertThat(tree("/new")).isEmpty();
         }
@@ -496,7 +705,7 @@ class PlanTest {
                         createSource(large);
                         AtomicBoolean written = new AtomicBoolean();
                         proxy.beforeRequest(request, () -> written.set(tryWrite(kind)));
-                        runOn(proxy.connectString() + chroot, "mv /app /new");
+                        runOn(proxy.connectString() + chroot, "mv --persistent /app /new");
                         if (written.get()) {
                             assertThat(String.join(" ", tree("/app")) + tree("/new"))
                                     .as("%s at %d", kind, request)
@@ -512,6 +721,8 @@ class PlanTest {
             try {
                 if (kind.equals("set")) {
                     client.setData("/app/b/c", new byte[] {'!'}, -1);
+                } else if (kind.equals("delete")) {
+                    client.delete("/app/b/c", -1);
                 } else {
                     create("/app/b/c/child=!");
                 }
@@ -529,21 +740,21 @@ class PlanTest {
         }
 
         @Test
-        void aMoveThatLosesItsConnectionIsResumedByRepeatingIt() throws Exception {
+        void aMoveThatLosesItsConnectionCanBeResumed() throws Exception {
             try (FaultyProxy proxy = new FaultyProxy(server.port())) {
                 createSource(true);
                 List<String> expected = tree("/app").stream()
                         .map(znode -> znode.replace("/app", "/new"))
                         .toList();
-                runOn(proxy.connectString() + chroot, "mv /app /new");
+                runOn(proxy.connectString() + chroot, "mv --persistent /app /new");
                 int requests = proxy.requests();
                 // Only the later requests write. The last one ends the session.
                 for (int request = requests / 2; request < requests; request += 2) {
                     clear();
                     createSource(true);
                     proxy.cutAfterRequest(request);
-                    runOn(proxy.connectString() + chroot, "mv /app /new");
-                    run("mv /app /new");
+                    runOn(proxy.connectString() + chroot, "mv --persistent /app /new");
+                    run("mv --persistent --resume /app /new");
                     assertThat(tree("/new")).as("cut at %d", request).isEqualTo(expected);
                     assertThat(tree("/app")).isEmpty();
                 }

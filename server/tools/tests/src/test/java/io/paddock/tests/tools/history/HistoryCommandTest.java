@@ -178,6 +178,22 @@ class HistoryCommandTest {
     }
 
     @Test
+    void aRefusedZnodeDoesNotHoldBackTheRestOfARestore() throws Exception {
+        create("/partly", "top");
+        create("/partly/closed", "c");
+        create("/partly/closed/child", "refused");
+        create("/partly/open", "restored");
+        write(Op.SET_ACL, Requests.setAcl("/partly/closed", List.of(new AclEntry(1, "world", "anyone")), -1));
+        long mistake = write(Op.DELETE, Requests.delete("/partly/open", -1));
+
+        Run restore = paddock("restore-subtree /partly --apply --to /partly-copy --before " + mistake);
+
+        assertThat(restore.out()).as(restore.err()).contains("Created: 3.", "Refused: 1.");
+        assertThat(restore.exitCode()).isEqualTo(3);
+        assertThat(data("/partly-copy/open")).asString(UTF_8).isEqualTo("restored");
+    }
+
+    @Test
     void aFolderOfBackupsIsSearchedAsOneHistory() throws Exception {
         Path conf = Files.createDirectories(directory.resolve("conf"));
         Files.writeString(
