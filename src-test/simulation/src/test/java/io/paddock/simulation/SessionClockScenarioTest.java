@@ -84,6 +84,49 @@ class SessionClockScenarioTest {
         assertThat(isOpen()).isFalse();
     }
 
+    /** The pause is shorter than a ping interval, so the former leader reports the activity to its successor. */
+    @Test
+    void aFormerLeaderReportsEarlierActivityWithItsAge() {
+        open(1, 2, 3);
+        stage.await("the client has moved", Probe.resume(client, stage.peer(3), TIMEOUT_MS)::isOpen);
+        touchAt(3);
+        stage.pass(1);
+        stage.peer(3).pause(4_500);
+        stage.await("server 2 leads", stage.peer(2)::leads);
+        stage.pass(TIMEOUT_MS + 500);
+        assertThat(isOpen()).isFalse();
+    }
+
+    @Test
+    void aFollowerThatRejoinsReportsEarlierActivityWithItsAge() {
+        open(1, 2, 3);
+        requireTimeoutFromActivityBeforeRejoining(1);
+    }
+
+    @Test
+    void anObserverThatRejoinsReportsEarlierActivityWithItsAge() {
+        stage = new Stage(3, 1, OPTIONS);
+        open(1, 2, 3);
+        stage.boot(4);
+        stage.leaderOf(4);
+        stage.await("the client has moved", Probe.resume(client, stage.peer(4), TIMEOUT_MS)::isOpen);
+        requireTimeoutFromActivityBeforeRejoining(4);
+    }
+
+    /** The leader's pause stops its session clock, so it would count older activity from then on. */
+    @Test
+    void aServerThatRejoinsLateDoesNotRenewASessionFromTheLastOutage() {
+        open(1, 2, 3);
+        touchAt(1);
+        stage.pass(1);
+        stage.peer(1).pause(11_250);
+        network().breakLinksOf(1);
+        stage.pass(10_000);
+        stage.peer(3).pause(700);
+        stage.pass(TIMEOUT_MS - 10_000 + 1_500);
+        assertThat(isOpen()).isFalse();
+    }
+
     @Test
     void aDeadLocalSessionExpiresAlthoughItsServerKeepsRejoining() {
         stage.simulation().world().workload().useSessionScope(SessionScope.LOCAL);
@@ -335,6 +378,18 @@ class SessionClockScenarioTest {
         stage.pass(TIMEOUT_MS - 100);
         assertThat(isOpen()).isTrue();
         stage.pass(500);
+        assertThat(isOpen()).isFalse();
+    }
+
+    private void requireTimeoutFromActivityBeforeRejoining(long sid) {
+        stage.pass(3_000);
+        touchAt(sid);
+        stage.pass(1);
+        stage.peer(sid).pause(4_000);
+        network().breakLinksOf(sid);
+        stage.pass(TIMEOUT_MS - 100);
+        assertThat(isOpen()).isTrue();
+        stage.pass(600);
         assertThat(isOpen()).isFalse();
     }
 

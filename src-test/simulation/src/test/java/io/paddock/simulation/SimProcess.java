@@ -42,6 +42,7 @@ import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Restoring;
+import io.paddock.server.zab.ages.AgeMessage;
 import io.paddock.server.zab.ages.SessionAges;
 import io.paddock.server.zab.history.Disclosure;
 import io.paddock.server.zab.history.History;
@@ -414,6 +415,12 @@ final class SimProcess implements PeerWorld {
         replica.onPacket(link, packet);
         if (packet.type() == PacketType.PING && leads() && !closed.contains(link)) {
             Touch.readAll(packet.data()).forEach(touch -> onTouched(touch.sessionId(), clock.localMs()));
+        } else if (packet.type() == PacketType.SESSION_AGES && leads() && !closed.contains(link)) {
+            AgeMessage message = new AgeMessage.Reader().read(packet);
+            if (message != null && message.kind() == AgeMessage.Kind.EARLIER_ACTIVITY) {
+                message.times()
+                        .forEach((id, activeMs) -> onTouched(id, clock.localMs() - (message.clockMs() - activeMs)));
+            }
         }
     }
 

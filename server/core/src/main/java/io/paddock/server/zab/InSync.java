@@ -65,6 +65,11 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
         return master().leads() && leader().info().probes();
     }
 
+    /** The same flag announces both, and an observer master passes on neither. */
+    default boolean leaderTakesEarlierActivity() {
+        return leaderTakesProbes();
+    }
+
     default boolean leaderAcceptsExtensions() {
         return leader().info().extensions();
     }

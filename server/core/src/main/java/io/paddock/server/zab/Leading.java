@@ -296,7 +296,7 @@ public final class Leading implements EnsembleRole {
                 clients.onRequested(learner.link(), learners.requestOf(learner, packet));
             }
             case PROBE -> clients.onRequested(learner.link(), packet);
-            case SESSION_AGES -> nextPingMs = ages.onReport(learner, packet) ? nowMs : nextPingMs;
+            case SESSION_AGES -> nextPingMs = ages.onPacket(learner, packet, clients) ? nowMs : nextPingMs;
             case CAPACITY -> learners.capacity().onReport(learner.sid(), CapacityPacket.read(packet));
             default -> {} // Specification, quorum protocol 17: unknown packets are ignored.
         }

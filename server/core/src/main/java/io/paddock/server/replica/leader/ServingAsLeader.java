@@ -158,6 +158,11 @@ public final class ServingAsLeader implements Serving {
         touched(id, heardMs, SessionTable.HERE);
     }
 
+    @Override
+    public void onEarlierActivity(long link, long id, long ageMs) {
+        touched(id, time.nowMs() - ageMs, link);
+    }
+
     private void touched(long id, long heardMs, long reporter) {
         sequencer.sessions().touch(id, sequencer.clock().fromStepTime(heardMs), reporter);
     }

@@ -10,6 +10,7 @@ import io.paddock.server.replica.connection.SessionMarker;
 import io.paddock.server.replica.connection.SessionOpened;
 import io.paddock.server.replica.context.StepTime;
 import io.paddock.server.replica.stream.AppliedStream;
+import io.paddock.server.zab.ages.ActivityTimes;
 import io.paddock.server.zab.ages.Grace;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -234,16 +235,21 @@ public final class Attachments {
     }
 
     /**
-     * Reports the unconfirmed activity again, to a new role. The leader treats reported activity as current, so old activity would renew a
-     * dead client's session. Activity older than a third of the timeout is therefore dropped; a live client has pinged again by then.
+     * Reports the unconfirmed activity again, to a new role. Old activity could renew a dead client's session: an older leader treats it
+     * as current, and no leader counts from before its own start. Activity older than a third of the timeout is therefore dropped; a live
+     * client has pinged again by then.
      */
     public void reportAgain(Serving serving) {
+        Map<Long, Long> latestMs = new LinkedHashMap<>();
         for (int left = unconfirmed.size(); left > 0; left--) {
             Activity activity = unconfirmed.remove();
             if (time.nowMs() - activity.activeMs <= activity.attachment.timeoutMs() / 3) {
-                serving.touched(activity.attachment.sessionId(), activity.activeMs);
+                latestMs.merge(activity.attachment.sessionId(), activity.activeMs, Math::max);
                 unconfirmed.add(new Activity(activity.attachment, activity.activeMs, time.memberMs()));
             }
         }
+        ActivityTimes times = new ActivityTimes();
+        latestMs.forEach(times::put);
+        serving.touchedEarlier(times);
     }
 }

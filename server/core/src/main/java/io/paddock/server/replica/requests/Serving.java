@@ -3,6 +3,7 @@ package io.paddock.server.replica.requests;
 import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.Resumption;
 import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.ages.ActivityTimes;
 import io.paddock.server.zab.peer.ClientSide;
 
 /**
@@ -36,6 +37,11 @@ public interface Serving extends ClientSide {
     }
 
     default void touched(long id, long heardMs) {}
+
+    /** Reports activity from before this role began. */
+    default void touchedEarlier(ActivityTimes times) {
+        times.forEach(this::touched);
+    }
 
     /** Whether the leader writes {@code SessionMarker}s and checks fencing tokens. */
     default boolean usesMarkers() {

@@ -14,6 +14,8 @@ import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.ObserverMaster;
+import io.paddock.server.zab.ages.ActivityTimes;
+import io.paddock.server.zab.ages.AgeMessage;
 import io.paddock.server.zab.learner.ActiveSessions;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.peer.ZabOptions;
@@ -37,6 +39,7 @@ public final class ServingAsLearner implements Serving {
     private final ForwardingWindow window;
     private final boolean leaderIsOurs;
     private final boolean usesMarkers;
+    private final boolean leaderTakesEarlierActivity;
 
     private final boolean acceptsExtensions;
     private final Map<Long, Integer> sessions;
@@ -48,6 +51,7 @@ public final class ServingAsLearner implements Serving {
     private final Attachments attachments;
     private final PendingRequests requests;
     private final EnsembleEffects effects;
+    private final StepTime time;
     /**
      * By which connection or observer clients came back to their sessions. The leader knows only the server that a session is at: what an
      * older connection of it still brings must not get there behind the return.
@@ -67,6 +71,7 @@ public final class ServingAsLearner implements Serving {
         this.forwarded = new RequestForwarder(role.link());
         this.leaderIsOurs = role.leaderIsOurs();
         this.usesMarkers = role.leadership() != null;
+        this.leaderTakesEarlierActivity = role.leaderTakesEarlierActivity();
 
         this.acceptsExtensions = role.leaderAcceptsExtensions();
         this.sessions = sessions;
@@ -75,6 +80,7 @@ public final class ServingAsLearner implements Serving {
         this.attachments = attachments;
         this.requests = requests;
         this.effects = effects;
+        this.time = time;
     }
 
     @Override
@@ -98,6 +104,18 @@ public final class ServingAsLearner implements Serving {
     public void touched(long id, long heardMs) {
         Attachment attachment = attachments.of(id);
         report(id, attachment == null ? 0 : attachment.timeoutMs());
+    }
+
+    /** The message precedes the next response to a PING, so the confirmation of that response covers it. */
+    @Override
+    public void touchedEarlier(ActivityTimes times) {
+        if (!leaderTakesEarlierActivity) {
+            Serving.super.touchedEarlier(times);
+        } else if (times.size() > 0) {
+            new AgeMessage(AgeMessage.Kind.EARLIER_ACTIVITY, time.nowMs(), times)
+                    .toPackets()
+                    .forEach(this::send);
+        }
     }
 
     /** A local session is not in the tree until its upgrade commits, but the leader can expire it before that. */

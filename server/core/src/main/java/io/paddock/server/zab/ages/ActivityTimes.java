@@ -70,7 +70,7 @@ public final class ActivityTimes {
         }
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 

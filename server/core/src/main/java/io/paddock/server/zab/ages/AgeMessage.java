@@ -24,7 +24,9 @@ public record AgeMessage(Kind kind, long clockMs, ActivityTimes times) {
         /** The follower responds with all its ages. */
         REQUEST(2),
         /** The message has all ages that the sender knows. */
-        ALL(3);
+        ALL(3),
+        /** From a learner that has just joined, on its own clock. The leader records this activity of the learner's clients. */
+        EARLIER_ACTIVITY(4);
 
         private final int code;
 

@@ -80,14 +80,20 @@ public final class LeaderAges {
     }
 
     /**
-     * Handles one packet of a follower's report. Returns true if the report is now complete, and the leader has not inherited the ages yet.
+     * Handles one packet from a learner. Returns true if it completes a follower's report, and the leader has not inherited the ages yet.
      */
-    public boolean onReport(Learner follower, QuorumPacket packet) {
-        AgeMessage message = follower.ages().reader.read(packet);
+    public boolean onPacket(Learner learner, QuorumPacket packet, ClientSide clients) {
+        AgeMessage message = learner.ages().reader.read(packet);
+        if (message != null && message.kind() == Kind.EARLIER_ACTIVITY) {
+            message.times()
+                    .forEach((sessionId, activeMs) -> clients.onEarlierActivity(
+                            learner.link(), sessionId, Math.max(0, message.clockMs() - activeMs)));
+            return false;
+        }
         if (message == null || hasInherited) {
             return false;
         }
-        follower.ages().report = message.times();
+        learner.ages().report = message.times();
         return true;
     }
 

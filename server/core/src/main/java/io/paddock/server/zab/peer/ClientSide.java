@@ -18,6 +18,9 @@ public interface ClientSide {
     /** Called when a learner forwards a client request or reports its active sessions: REQUEST, REVALIDATE, PROBE or PING. */
     default void onRequested(long connectionId, QuorumPacket packet) {}
 
+    /** Called on the leader when a learner reports that a session was active {@code ageMs} before it sent the report. */
+    default void onEarlierActivity(long connectionId, long sessionId, long ageMs) {}
+
     /** Called on a learner with the leader's response: SYNC, REVALIDATE or PROBE. An observer master may also return a refused REQUEST. */
     default void onAnswered(QuorumPacket packet) {}
 

@@ -22,7 +22,7 @@ import io.paddock.common.wire.WireOutput;
  * @param extensions both flags in {@value #EXTENSIONS}: the leader understands the writes of ClickHouse Keeper's extensions, and {@code raiseVersions}
  * @param recovery the fingerprint of the recovery that the leader's data descends from; 0 if there is none, or the leader does not say
  * @param sessionAges the flag {@value #SESSION_AGES}: the leader sends the ages of sessions to this learner, and respects grace periods
- * @param probes the flag {@value #PROBES}: the leader responds to {@link PacketType#PROBE}
+ * @param probes the flag {@value #PROBES}: the leader responds to {@link PacketType#PROBE}, and takes a learner's earlier activity with its age
  */
 public record LeaderInfo(
         boolean ours, Leadership leadership, boolean extensions, int recovery, boolean sessionAges, boolean probes) {
