@@ -103,12 +103,16 @@ class AclScenarioTest {
     @Test
     void credentialsDoNotCountForEarlierRequests() {
         restrict();
-        other.send(set(A));
-        other.send(new GetData(PARENT, false));
-        other.send(set(PARENT));
-        other.send(new GetData(PARENT, false));
-        other.addCredentials(ANN);
-        assertThat(errorOf(other, new GetData(PARENT, false))).isZero();
+        for (int i = 0; i < 8; i++) { // The order of the server's threads decides which of them serves the read.
+            ClientSession client = clients.connect(2);
+            stage.peer(2).pause(50);
+            client.send(set(A));
+            client.send(new GetData(PARENT, false));
+            client.send(set(PARENT));
+            client.send(new GetData(PARENT, false));
+            client.addCredentials(ANN);
+            assertThat(errorOf(client, new GetData(PARENT, false))).isZero();
+        }
         clients.finish(RarePath.READ_DENIED);
     }
 

@@ -85,7 +85,7 @@ class PolicyScenarioTest {
 
     @Test
     void aDeferredReadNeedsAGrant() {
-        sendInOneBurst(TenantRequests.set(LENT), new GetData(OF_B, false), TenantRequests.set(LENT));
+        sendInOneBurst(tenants, TenantRequests.set(LENT), new GetData(OF_B, false), TenantRequests.set(LENT));
         finish();
     }
 
@@ -163,13 +163,23 @@ class PolicyScenarioTest {
     /** One znode changes before the authentication, and one after it. Writes surround the auth packet, so that it could be deferred. */
     @Test
     void watchesRestoredBeforeAuthenticationNeitherLeakNorGetLost() {
+        for (int seed = 0;
+                seed < 16;
+                seed++) { // The order of the server's threads decides whether a write could overtake.
+            authenticateBetweenWrites(new TenantStage(seed));
+        }
+    }
+
+    private static void authenticateBetweenWrites(TenantStage tenants) {
+        Tenant a = tenants.a;
+        Tenant b = tenants.b;
         a.send(dataWatches(tenants.operator.seenZxid(), OF_B, OF_B.parent()));
         tenants.settle();
         b.send(TenantRequests.set(OF_B));
         tenants.settle();
 
         a.expect(Set.of(), Set.copyOf(Tenant.HOMES));
-        sendInOneBurst(TenantRequests.set(LENT), TenantStage.PASSWORD, new RemoveRecursive(OF_B, 100));
+        sendInOneBurst(tenants, TenantRequests.set(LENT), TenantStage.PASSWORD, new RemoveRecursive(OF_B, 100));
         tenants.settle();
         b.send(TenantRequests.set(OF_B.parent()));
         tenants.settle();
@@ -232,9 +242,9 @@ class PolicyScenarioTest {
     }
 
     /** The server pauses until all requests have arrived, so the last write can overtake the request before it. */
-    private void sendInOneBurst(ClientRequest... requests) {
-        stage.peer(1).pause(50);
-        List.of(requests).forEach(a::send);
+    private static void sendInOneBurst(TenantStage tenants, ClientRequest... requests) {
+        tenants.stage.peer(1).pause(50);
+        List.of(requests).forEach(tenants.a::send);
     }
 
     private void finish() {
