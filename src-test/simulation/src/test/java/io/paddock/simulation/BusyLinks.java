@@ -199,7 +199,9 @@ final class BusyLinks {
 
     private void connect(ClientSession client, SimPeer server) {
         client.connect(server, 0);
-        simulation.expect("L14", commitMs(), client::isEstablished, client + " gets no session under " + conditions);
+        // The limit is for the links between servers. A random run can also delay the client's own packet.
+        long limitMs = client.socket().lastArrivalMs() - nowMs() + commitMs();
+        simulation.expect("L14", limitMs, client::isEstablished, client + " gets no session under " + conditions);
     }
 
     private void pass(long ms) {

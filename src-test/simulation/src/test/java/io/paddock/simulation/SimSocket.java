@@ -100,6 +100,11 @@ final class SimSocket {
         lastArrivalMs = Math.max(lastArrivalMs, agenda.nowMs() + ms);
     }
 
+    /** When all that the client has sent reaches the server. */
+    long lastArrivalMs() {
+        return lastArrivalMs;
+    }
+
     boolean isClosedByServer() {
         return serverClosed;
     }
