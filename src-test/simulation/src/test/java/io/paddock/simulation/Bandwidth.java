@@ -22,6 +22,7 @@ final class Bandwidth {
     private long leftBytes;
 
     private long busyUntilMicros;
+    private long queuedBytes;
 
     Bandwidth(Agenda agenda, LongSupplier bytesPerSecond, Runnable onPieceLeft, Runnable onPacketLeft) {
         this.agenda = agenda;
@@ -30,7 +31,13 @@ final class Bandwidth {
         this.onPacketLeft = onPacketLeft;
     }
 
+    /** The size of the packets that have not left completely. */
+    long queuedBytes() {
+        return queuedBytes;
+    }
+
     void send(int bytes) {
+        queuedBytes += bytes;
         packets.add(bytes);
         if (packets.size() == 1) {
             transmit();
@@ -44,7 +51,7 @@ final class Bandwidth {
                 agenda.at(busyUntilMicros / 1_000, this::transmit);
                 return;
             } else if (rate == UNLIMITED || leftBytes == packets.peek()) {
-                packets.remove();
+                queuedBytes -= packets.remove();
                 leftBytes = 0;
                 onPacketLeft.run();
             } else {

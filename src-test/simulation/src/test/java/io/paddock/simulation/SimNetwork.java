@@ -73,6 +73,7 @@ final class SimNetwork {
             }
             count(from, to);
             bandwidth.send(out.size());
+            longestQueueBytes = Math.max(longestQueueBytes, bandwidth.queuedBytes());
         }
 
         private void sendPiece() {
@@ -166,6 +167,7 @@ final class SimNetwork {
     private boolean refusesNew;
 
     private long congestionMs;
+    private long longestQueueBytes;
 
     SimNetwork(Agenda agenda, Luck luck, TreeMap<Long, Party> peers) {
         this.agenda = agenda;
@@ -194,6 +196,11 @@ final class SimNetwork {
     /** Limits the bandwidth of the quorum connections in one direction. A snapshot's stream takes no time. */
     void limit(long from, long to, long newBytesPerSecond) {
         bytesPerSecond.put(new Way(from, to), newBytesPerSecond);
+    }
+
+    /** The most bytes that have waited in one direction of any connection. */
+    long longestQueueBytes() {
+        return longestQueueBytes;
     }
 
     /** Limits both directions between that server and all others. */

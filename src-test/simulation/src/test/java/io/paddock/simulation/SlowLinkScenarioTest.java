@@ -102,6 +102,44 @@ class SlowLinkScenarioTest {
     }
 
     @Test
+    void writesThatNeverQueueDoNotOpenTheWindow() {
+        for (long sid : List.of(1L, 3L)) {
+            requireShortQueuesAfterPacedWrites(sid, SLOW, 4_000, 25);
+            requireShortQueuesAfterPacedWrites(sid, 2 * SLOW, 16_000, 42);
+        }
+    }
+
+    private void requireShortQueuesAfterPacedWrites(long sid, long bytesPerSecond, int writeBytes, long gapMs) {
+        start(3, 0);
+        clients.network().limitLinksOf(3, bytesPerSecond);
+        ClientSession writer = clients.connect(sid);
+        SetData write = new SetData(A, new byte[writeBytes], -1);
+        for (int i = 0; i < 2 * BACKLOG; i++) {
+            writer.send(write);
+            stage.pass(i < BACKLOG ? gapMs : 0);
+        }
+        awaitResponses(writer);
+        requireShortQueues(bytesPerSecond, writeBytes);
+    }
+
+    @Test
+    void writersInBothDirectionsDoNotOpenTheWindow() {
+        for (int writeBytes : List.of(7_000, 13_000, 19_000)) {
+            start(5, 0);
+            links(new Conditions(330_000, 0, List.of(2L, 3L, 5L, 5L), writeBytes, 30))
+                    .limitLinks()
+                    .run();
+            requireShortQueues(330_000, writeBytes);
+        }
+    }
+
+    /** The manual promises about 100 ms or 32 KiB, and one write. A tenth more covers the headers and the jitter. */
+    private void requireShortQueues(long bytesPerSecond, int writeBytes) {
+        long promisedBytes = Math.max(bytesPerSecond / 10, 32 << 10) + writeBytes;
+        assertThat(clients.network().longestQueueBytes()).isLessThan(promisedBytes * 11 / 10);
+    }
+
+    @Test
     void aWindowFromFasterTimesIsForgotten() {
         start(3, 0);
         sendBacklog(clients.connect(1));
@@ -138,6 +176,19 @@ class SlowLinkScenarioTest {
     @Test
     void aVeryLongLinkReachesItsThroughputInAFewRoundTrips() {
         assertThat(writesOverDistance(1, 300, WRITE_BYTES)).isGreaterThan(writesOverDistance(1, 300, 1) * 95 / 100);
+    }
+
+    @Test
+    void theFirstRoundTripAfterAQuietTimeOpensTheWindow() {
+        start(3, 0);
+        clients.network().lengthen(100);
+        ClientSession writer = clients.connect(1);
+        stage.pass(3_000);
+        for (int i = 0; i < 7; i++) {
+            writer.send(new SetData(A, new byte[WRITE_BYTES], -1));
+        }
+        // Two writes fill the first window. The others leave after one round trip, and commit in the next.
+        assertThat(msUntil(() -> awaitResponses(writer))).isLessThan(2 * 200 + 100);
     }
 
     /** Tiny writes never fill a window, so they show the throughput without one. */
@@ -334,6 +385,20 @@ class SlowLinkScenarioTest {
             stage.pass(20);
         }
         stage.await("both have their sessions", () -> writer.isEstablished() && reader.isEstablished());
+    }
+
+    @Test
+    void aReconnectDoesNotWaitForAHeldReconnectAtAnotherServer() {
+        startWithBacklogFromZooKeeper();
+        ClientSession writer = clients.connect(3);
+        ClientSession reader = clients.connect(2);
+        writer.send(set(B));
+        stage.pass(20);
+        writer.abandon();
+        writer.connect(stage.peer(3), 0);
+        stage.pass(20);
+        assertThat(msUntil(() -> clients.move(reader, 2))).isLessThan(600);
+        assertThat(writer.isEstablished()).isFalse();
     }
 
     @Test

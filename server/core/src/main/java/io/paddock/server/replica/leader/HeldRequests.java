@@ -21,7 +21,7 @@ final class HeldRequests {
         ORDERED,
         /** Goes first. */
         NEW_SESSION,
-        /** Goes first, but not before a request of its session, or an earlier reconnect: a learner matches the responses by order. */
+        /** Goes first, but not before a request of its session, or an earlier reconnect at its server: a learner matches the responses by order. */
         RECONNECT
     }
 
@@ -40,7 +40,7 @@ final class HeldRequests {
     // These three describe the ordered requests.
     private final Map<Long, Long> bytesByLink = new HashMap<>();
     private final Map<Long, Long> bytesBySession = new HashMap<>();
-    private int reconnects;
+    private final Map<Long, Long> reconnectsByLink = new HashMap<>();
 
     HeldRequests(BooleanSupplier mayPropose, BooleanSupplier linksHaveRoom) {
         this.mayPropose = mayPropose;
@@ -63,7 +63,7 @@ final class HeldRequests {
     private boolean goesFirst(Request request) {
         return request.kind == Kind.NEW_SESSION
                 || (request.kind == Kind.RECONNECT
-                        && reconnects == 0
+                        && !reconnectsByLink.containsKey(request.link)
                         && !bytesBySession.containsKey(request.sessionId));
     }
 
@@ -85,7 +85,9 @@ final class HeldRequests {
     private void count(Request request, int sign) {
         add(bytesByLink, request.link, sign * request.bytes);
         add(bytesBySession, request.sessionId, sign * request.bytes);
-        reconnects += request.kind == Kind.RECONNECT ? sign : 0;
+        if (request.kind == Kind.RECONNECT) {
+            add(reconnectsByLink, request.link, sign);
+        }
     }
 
     private static void add(Map<Long, Long> sums, long key, long bytes) {

@@ -44,7 +44,7 @@ final class ForwardingWindow {
         probeIf(leaderTakesProbes && window.needsProbeBefore(write.data().length));
         effects.send(link, write);
         if (leaderTakesProbes) {
-            window.onSent(write.data().length);
+            window.onSent(write.data().length, time.memberMs());
             probeIf(window.needsProbe());
         }
     }

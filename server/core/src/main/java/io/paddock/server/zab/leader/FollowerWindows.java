@@ -55,7 +55,7 @@ public final class FollowerWindows {
         }
         effects.send(follower.link(), proposal);
         if (hasWindow(follower)) {
-            follower.window().onSent(proposal.data().length);
+            follower.window().onSent(proposal.data().length, nowMs);
             probeIfNeeded(follower, proposal.zxid(), nowMs, effects);
         }
     }

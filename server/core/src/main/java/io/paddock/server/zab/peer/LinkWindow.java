@@ -11,6 +11,8 @@ import java.util.ArrayDeque;
  * round trip, and whatever a later probe takes longer is queueing. The window is what the connection delivers in the base round trip plus
  * the allowed queueing time.
  *
+ * <p>Writes that arrive at the connection's own pace cause no queue, however slow it is. So the window grows only with the measured bandwidth.
+ *
  * <p>A pause of either server also delays probes, but only once. So the window shrinks only if the probes stay late.
  *
  * <p>Owned by the replica thread.
@@ -31,8 +33,24 @@ public final class LinkWindow {
 
     private static final long UNKNOWN = -1;
 
-    /** The byte counts are those at the time when the probe was sent. */
-    private record Probe(long number, long sentMs, long sentBytes, long inFlightBytes, long receivedBytes) {}
+    /** The counts and times are those at the moment when the probe was sent. */
+    private record Probe(
+            long number,
+            long sentMs,
+            long sentBytes,
+            long inFlightBytes,
+            long receivedBytes,
+            long sendingSinceMs,
+            long deliveringSinceMs) {
+
+        /**
+         * How long the bytes in flight took. The probe's own round trip says too little, because most of them may have arrived before it left.
+         * Responses that were held up arrive close together, but the bytes cannot have arrived faster than they were sent.
+         */
+        long deliveryMs(long nowMs) {
+            return Math.max(nowMs - deliveringSinceMs, sentMs - sendingSinceMs);
+        }
+    }
 
     private final long queueMs;
     private final long validMs;
@@ -43,6 +61,11 @@ public final class LinkWindow {
     private long probedBytes;
     private long deliveredBytes;
     private long receivedBytes;
+
+    /** When the last probe that confirmed bytes was sent, or the next write if nothing was in flight. */
+    private long sendingSinceMs;
+    /** When that probe returned, or when that write was sent. */
+    private long deliveringSinceMs;
 
     private long windowBytes = BYTES_MIN;
     private long measuredMs;
@@ -91,7 +114,11 @@ public final class LinkWindow {
         return isFirst ? inFlightBytes() + bytes > QUIET_BYTES_MAX : draining && inFlightBytes() == 0;
     }
 
-    public void onSent(long bytes) {
+    public void onSent(long bytes, long nowMs) {
+        if (inFlightBytes() == 0) {
+            sendingSinceMs = nowMs;
+            deliveringSinceMs = nowMs;
+        }
         sentBytes += bytes + OVERHEAD_BYTES;
     }
 
@@ -113,7 +140,8 @@ public final class LinkWindow {
 
     /** The number must be higher than that of every earlier probe. */
     public void onProbeSent(long number, long nowMs) {
-        probes.add(new Probe(number, nowMs, sentBytes, inFlightBytes(), receivedBytes));
+        probes.add(
+                new Probe(number, nowMs, sentBytes, inFlightBytes(), receivedBytes, sendingSinceMs, deliveringSinceMs));
         probedBytes = sentBytes;
         draining &= inFlightBytes() > 0;
     }
@@ -122,7 +150,11 @@ public final class LinkWindow {
     public void onResponse(long number, long nowMs) {
         while (!probes.isEmpty() && probes.peek().number <= number) {
             Probe probe = probes.remove();
-            deliveredBytes = probe.sentBytes;
+            if (probe.sentBytes > deliveredBytes) {
+                deliveredBytes = probe.sentBytes;
+                sendingSinceMs = probe.sentMs;
+                deliveringSinceMs = nowMs;
+            }
             adapt(probe, nowMs);
         }
     }
@@ -145,7 +177,9 @@ public final class LinkWindow {
         }
         long queuedMs = roundTripMs - baseMs;
         busyQueuedMs = bytes >= BYTES_MIN / 2 ? queuedMs : busyQueuedMs;
-        long fitsBytes = queuedMs <= queueMs / GROWTH ? GROWTH * bytes : bytes * (baseMs + queueMs) / roundTripMs;
+        long tookMs = Math.max(1, Math.max(roundTripMs, probe.deliveryMs(nowMs)));
+        long allowedMs = (queuedMs <= queueMs / GROWTH ? GROWTH * baseMs : baseMs) + queueMs;
+        long fitsBytes = Math.min(GROWTH * bytes, bytes * allowedMs / tookMs);
         // A window that the writers have not needed for long says nothing about the connection any more.
         if (staysLate || fitsBytes >= windowBytes || (!wasLate && nowMs - measuredMs > validMs)) {
             windowBytes = Math.max(BYTES_MIN, fitsBytes);
