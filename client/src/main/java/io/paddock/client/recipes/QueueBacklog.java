@@ -12,10 +12,10 @@ import io.paddock.client.compound.Retry;
 import io.paddock.client.recipes.support.Sequence;
 import io.paddock.common.ErrorCode;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -234,11 +234,10 @@ final class QueueBacklog {
     }
 
     static List<String> sorted(List<String> names) {
-        record Entry(long position, String name) {}
         return names.stream()
-                .map(name -> new Entry(position(name), name))
-                .sorted(Comparator.comparingLong(Entry::position).thenComparing(Entry::name))
-                .map(Entry::name)
+                .map(name -> Map.entry(name, position(name)))
+                .sorted(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
