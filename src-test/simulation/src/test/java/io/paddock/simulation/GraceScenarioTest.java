@@ -115,6 +115,37 @@ class GraceScenarioTest {
         requireNoTrustAtExpiry(client);
     }
 
+    /** The leader learns of both pings only from the report of earlier activity. The grace period starts at the second ping. */
+    @Test
+    void theLeaderWaitsForTheGracePeriodOfActivityBeforeARejoin() {
+        startWithShortTick(3, 0, 0);
+        ClientSession client = clients.connect(1, TIMEOUT_MS);
+        stage.pass(1_500);
+        clients.cutOff(1);
+        client.send(new Ping());
+        stage.pass(400);
+        long activeMs = pingAndRejoin(client, 1);
+        stage.isolate(1);
+        requireNoTrustAtExpiry(clients.pinging(client));
+        assertThat(client.trust().trustedUntilMs()).isGreaterThan(activeMs + TIMEOUT_MS + Grace.EXTRA_MS_MAX - 300);
+    }
+
+    /** A master ignores a report with ages, and would confirm activity that the leader does not know of. */
+    @Test
+    void anObserverBehindAMasterReportsActivityBeforeARejoinWithoutAges() {
+        start(3, 1, Variant.OBSERVER_MASTERS);
+        int timeoutMs = 3 * TIMEOUT_MS;
+        ClientSession client = clients.connect(4, timeoutMs);
+        stage.pass(3_000);
+        clients.cutOff(4);
+        long activeMs = pingAndRejoin(client, 4);
+        assertThat(clients.masterOf(4)).isNotEqualTo(3);
+        stage.await("the session expires", () -> isExpired(client));
+        if (stage.nowMs() < activeMs + timeoutMs) {
+            throw new Broken("S12", client + " expires " + (stage.nowMs() - activeMs) + " ms after its last ping");
+        }
+    }
+
     /** The leader hears the master, which says nothing about the observer. */
     @Test
     void anObserverBehindAMasterGetsNoGracePeriod() {
@@ -360,6 +391,18 @@ class GraceScenarioTest {
         ClientSession client = clients.pinging(clients.connect(sid, TIMEOUT_MS));
         stage.pass(2_000);
         return client;
+    }
+
+    /** Returns the time of the ping, once the server has collected it, rejoined and had it confirmed. */
+    private long pingAndRejoin(ClientSession client, long sid) {
+        long activeMs = stage.nowMs();
+        client.send(new Ping());
+        stage.pass(stage.peer(sid).process().clientPort().loop(0).touchIntervalMs() + 50);
+        stage.mend();
+        stage.await("server " + sid + " serves", stage.peer(sid)::serves);
+        stage.pass(500);
+        clients.requireConnected(client);
+        return activeMs;
     }
 
     /** A network drop of 2 s stalls TCP for about this long. It begins at a different point between two pings of each client. */
