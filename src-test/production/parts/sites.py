@@ -72,11 +72,20 @@ def fail_over(ensemble: Ensemble) -> float:
     seconds = (report.writes[0].ns - start_ns) / 1e9
     print(f"  writes resumed {seconds:.1f} s after the first command", flush=True)
     ensemble.await_ready(*SECOND)
+    source = f"zk{survivor['id']}"
+    for name in SECOND:
+        if name != source:
+            ensemble[name].run(join_commands(ensemble, source))
+            ensemble.await_ready(*SECOND)
     return seconds
 
 
+def join_commands(ensemble: Ensemble, source: str) -> str:
+    return manual.adapt(manual.block(PAGE, "--join"), {"zk4.example.com:2181": ensemble.address(source)})
+
+
 def rejoin(ensemble: Ensemble) -> None:
-    commands = manual.adapt(manual.block(PAGE, "--join"), {"zk4.example.com:2181": ensemble.address("zk4")})
+    commands = join_commands(ensemble, "zk4")
     in_parallel(lambda name: ensemble[name].run(commands), FIRST)
     ensemble.await_ready()
 

@@ -181,8 +181,10 @@ final class Disaster {
                 witness.joins(peer, report.recovery().epoch());
             }
         };
-        return runTool(peer, crashAfter, () -> join.apply(disk, peer.sid(), report, effect, source.ensemble(), writer))
-                || (movesData && joinOnce(peer, source, discard, NO_CRASH));
+        SimStorage.Task tool = peer.lacksId()
+                ? () -> join.applyOnEmptyMachine(disk, peer.sid(), report, effect, source.ensemble(), writer)
+                : () -> join.apply(disk, peer.sid(), report, effect, source.ensemble(), writer);
+        return runTool(peer, crashAfter, tool) || (movesData && joinOnce(peer, source, discard, NO_CRASH));
     }
 
     /** Stops the server and runs {@code paddock recover --end}. Returns whether the command has finished. */

@@ -51,6 +51,87 @@ class RecoveryJoinScenarioTest extends RecoveryFixture {
     }
 
     @Test
+    void emptyMachinesStartNoEmptyEnsembleAfterACrashAtEveryStep() throws IOException {
+        boolean finished = false;
+        for (int step = 0; !finished; step++) {
+            start(3, 0, 1);
+            recoverOutOfReach(ALL);
+            for (SimPeer peer : peers.subList(1, 3)) {
+                peer.replaceMachine(USUAL);
+                finished = disaster.joinOnce(peer, stage.peer(1), false, step);
+            }
+            requireNoLeaderAmong(2, 3);
+
+            assertThat(join(2, 1, false) && join(3, 1, false)).isTrue();
+            stage.mend();
+            requireAllRecovered();
+        }
+    }
+
+    /** The machine has the usual list, under which it would be a quorum with the old server 3. */
+    @Test
+    void anEmptyMachineGivesAnOldServerNoQuorumAfterACrashAtEveryStep() throws IOException {
+        for (List<Long> voters : List.of(ALL, List.of(1L, 2L), List.of(1L))) {
+            boolean finished = false;
+            for (int step = 0; !finished; step++) {
+                start(3, 0, 1);
+                recoverOutOfReach(voters);
+                stage.peer(2).replaceMachine(USUAL);
+                finished = disaster.joinOnce(stage.peer(2), stage.peer(1), false, step);
+                stage.peer(1).crash();
+                requireNoLeaderAmong(2, 3);
+            }
+            stage.mend();
+            stage.boot(1);
+            assertThat(join(3, 1, false)).isTrue();
+            requireAllRecovered();
+        }
+    }
+
+    /** Only server 1 and the lost machine have acknowledged the last lock. */
+    @Test
+    void anEmptyMachineHelpsNoOutdatedServerToLeadAfterACrashAtEveryStep() throws IOException {
+        boolean finished = false;
+        for (int step = 0; !finished; step++) {
+            start(3, 0, 1);
+            peers.forEach(SimPeer::crash);
+            recover(1, ALL);
+            requireAllRecovered();
+            stage.peer(3).crash();
+            assertThat(disaster.tryLock(stage.leaderOf(1, 2))).isPositive();
+            stage.peer(2).replaceMachine(USUAL);
+            finished = disaster.joinOnce(stage.peer(2), stage.peer(1), false, step);
+            stage.peer(1).crash();
+            requireNoLeaderAmong(2, 3);
+
+            stage.boot(1);
+            assertThat(join(2, 1, false)).isTrue();
+            requireAllRecovered();
+        }
+    }
+
+    /** Such a machine gets no marker that withholds its vote, so it must not start with the usual list. */
+    @Test
+    void anEmptyMachineThatEveryQuorumNeedsVotesOnlyForTheRecoveredData() throws IOException {
+        boolean finished = false;
+        for (int step = 0; !finished; step++) {
+            start(3, 0, 1);
+            peers.forEach(SimPeer::crash);
+            recover(1, List.of(1L, 2L));
+            restartWith(stage.peer(1).ensemble(), 1, 2);
+            disaster.requireRecovered(peers.subList(0, 2));
+            stage.peer(2).replaceMachine(USUAL);
+            finished = disaster.joinOnce(stage.peer(2), stage.peer(1), false, step);
+            stage.peer(1).crash();
+            requireNoLeaderAmong(2, 3);
+
+            stage.boot(1);
+            assertThat(join(2, 1, false) && join(3, 1, false)).isTrue();
+            requireAllRecovered();
+        }
+    }
+
+    @Test
     void aJoinedServerWithANewDiskWaitsUnderAnyList() throws IOException {
         start(3, 1, 1);
         recoverOutOfReach(List.of(1L, 4L));

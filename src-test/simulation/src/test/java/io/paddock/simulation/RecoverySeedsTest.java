@@ -21,6 +21,13 @@ class RecoverySeedsTest {
     private static final long SEEDS = Long.getLong("recovery.seeds", 25);
 
     private Luck luck;
+
+    /** The share of the lost disks that an empty machine without an ID replaces. The others get their ID from elsewhere, as in a container. */
+    private double emptyMachineShare = 0.7;
+
+    /** Decides that apart from {@link #luck}, so that a pinned seed keeps its course. */
+    private Luck replacements;
+
     private Stage stage;
     private Disaster disaster;
     private List<SimPeer> peers;
@@ -57,19 +64,25 @@ class RecoverySeedsTest {
     /** Two of three voters elect the second best, which the recorded list does not accept. */
     @Test
     void aLeaderThatLacksARecordedVoterDoesNotStarveThatVoter() throws IOException {
-        run(971_983, true);
+        runPinned(971_983, true);
     }
 
     /** A follower hears of the end while it truncates its log. */
     @Test
     void theEndOfARecoveryWaitsForATruncation() throws IOException {
-        run(9_300_368, true);
+        runPinned(9_300_368, true);
     }
 
     /** An old server that is a quorum alone leads before it hears of the recovery. */
     @Test
     void aSecondEnsembleIsReportedAndJoins() throws IOException {
-        run(14_631_987, false);
+        runPinned(14_631_987, false);
+    }
+
+    /** These seeds show their faults only if every server has its ID. */
+    private void runPinned(long seed, boolean withMistakes) throws IOException {
+        emptyMachineShare = 0;
+        run(seed, withMistakes);
     }
 
     private interface Run {
@@ -101,6 +114,7 @@ class RecoverySeedsTest {
 
     private void run(long seed, boolean withMistakes) throws IOException {
         luck = new Luck(seed).fork();
+        replacements = new Luck(~seed);
         int voters = (int) luck.between(3, 5);
         int observers = luck.below(4);
         boolean dynamic = luck.chance(0.5);
@@ -241,14 +255,20 @@ class RecoverySeedsTest {
         }
     }
 
-    /** A server that lacks the recovered data is replaced, as in steps 3 and 4 of the runbook. */
+    /** A server that lacks the recovered data is replaced, as in steps 4 and 5 of the runbook. */
     private void replaceDisk(SimPeer peer, SimPeer survivor) throws IOException {
         if (!disaster.isRecovered(peer)
                 && survivor.isUp()
                 && survivor.ensemble().decidesWithout(peer.sid())
                 && luck.chance(0.3)) {
-            peer.wipe();
-            disaster.join(peer, survivor, false, luck.below(30));
+            if (replacements.chance(emptyMachineShare)) {
+                // The operator may copy any zoo.cfg, and may overlook that the power has failed during the join.
+                peer.replaceMachine(lists.get(replacements.below(lists.size())));
+                disaster.joinOnce(peer, survivor, false, luck.below(30));
+            } else {
+                peer.wipe();
+                disaster.join(peer, survivor, false, luck.below(30));
+            }
         }
     }
 
@@ -338,8 +358,12 @@ class RecoverySeedsTest {
         Ensemble list = survivor.ensemble();
         for (SimPeer peer : peers) {
             if (peer != survivor && list.decidesWithout(peer.sid()) && luck.chance(0.2)) {
-                peer.wipe();
-                peer.edit(list);
+                if (replacements.chance(emptyMachineShare)) {
+                    peer.replaceMachine(list);
+                } else {
+                    peer.wipe();
+                    peer.edit(list);
+                }
             }
         }
         survivor.keepDown(false);
@@ -373,7 +397,9 @@ class RecoverySeedsTest {
                 && !disaster.isRecovered(peer)
                 && peer.replica().participation().otherHistories().stream()
                         .anyMatch(other -> other.hasLaterWrites() || (other.serves() && peer.serves()));
-        if (needsList || reportsConflict) {
+        if (peer.lacksId()) {
+            disaster.join(peer, survivor, false, replacements.below(30));
+        } else if (needsList || reportsConflict) {
             disaster.join(peer, survivor, true, Disaster.NO_CRASH);
         }
     }

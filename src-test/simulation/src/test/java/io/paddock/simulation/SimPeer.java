@@ -69,6 +69,9 @@ final class SimPeer implements Party {
     private long upgradedMs = Long.MIN_VALUE;
     private long hastyRollbackMs = Long.MIN_VALUE;
     private boolean wiped;
+
+    /** True if this machine gets its {@code myid} only from {@code paddock recover --join}. Other simulated servers need no such file. */
+    private boolean isReplacement;
     /** What is left of a log that has lost its end, while the process acts as one without data; otherwise null. */
     private GhostNode withheld;
     /** Whether the last start found such a log. */
@@ -331,7 +334,7 @@ final class SimPeer implements Party {
     }
 
     void boot() {
-        if (up || keptDown) {
+        if (up || keptDown || lacksId()) {
             return;
         }
         life++;
@@ -458,7 +461,19 @@ final class SimPeer implements Party {
         }
         storage.wipe();
         wiped = true;
+        isReplacement = false;
         ghosts.lost();
+    }
+
+    /** An empty machine takes this server's place, with a {@code zoo.cfg} that has this list. It cannot start until it has an ID. */
+    void replaceMachine(Ensemble list) {
+        wipe();
+        edit(list);
+        isReplacement = true;
+    }
+
+    boolean lacksId() {
+        return isReplacement && !storage.hasIdFile();
     }
 
     /** An operator deletes {@code version-2} of this stopped server. */

@@ -162,6 +162,10 @@ final class SimStorage {
         }
     }
 
+    boolean hasIdFile() {
+        return disk.exists(DIRECTORY.resolveSibling("myid"));
+    }
+
     /** Somebody else's data, before the first start. */
     void find(Tree tree) {
         try (TreeCapture capture = tree.capture()) {

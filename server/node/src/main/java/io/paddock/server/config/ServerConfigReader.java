@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Properties;
 
 /**
@@ -40,8 +41,18 @@ public final class ServerConfigReader {
         return read(file, List.of(), systemProperties);
     }
 
+    /** Reads the file for a machine that has no {@code myid} yet, and will get this ID. */
+    public static ConfigResult readAs(long serverId, Path file, Properties systemProperties) {
+        return read(file, List.of(), OptionalLong.of(serverId), systemProperties);
+    }
+
     /** @param more count before those of the file */
-    static ConfigResult read(Path file, List<Setting> more, Properties systemProperties) {
+    public static ConfigResult read(Path file, List<Setting> more, Properties systemProperties) {
+        return read(file, more, OptionalLong.empty(), systemProperties);
+    }
+
+    private static ConfigResult read(
+            Path file, List<Setting> more, OptionalLong assumedId, Properties systemProperties) {
         String name = file.toString();
         List<Problem> problems = new ArrayList<>();
         if (!Files.exists(file)) {
@@ -60,6 +71,7 @@ public final class ServerConfigReader {
         List<Setting> entries = new ArrayList<>(PropertyLines.parse(text, name, problems));
         entries.addAll(more);
         Settings settings = new Settings(name, file, entries, systemProperties, problems);
+        assumedId.ifPresent(settings::assumeServerId);
         Properties flags = ConfigSource.copyOf(systemProperties);
         exportProperties(settings.entries(), systemProperties);
         return read(settings, problems, text, new ConfigSource(settings, more, flags, systemProperties, problems));

@@ -40,6 +40,11 @@ public record HistoryReport(
                 : RecoveryId.NONE;
     }
 
+    /** True if {@code paddock recover} ran on this server, and the server has had no leader since. See {@link RecoveryId#hasServed}. */
+    public boolean isWaitingSurvivor() {
+        return recovery().exists() && end.epoch() == recoveredEpoch + 1;
+    }
+
     public boolean hasServedRecovery() {
         return recovery().hasServed(end.epoch());
     }

@@ -21,8 +21,7 @@ import java.util.stream.Collectors;
  */
 public record Recoveries(List<SurveyedServer> members) {
 
-    private static final String RUNBOOK = "docs/runbooks/no-quorum.md";
-    private static final String RETURN_SECTION = "\"Return to the usual voters\" in " + RUNBOOK;
+    private static final String RUNBOOK = RecoverySteps.RUNBOOK;
 
     /** Returns the verdict's summary if clients can write to data that conflicts with a recovery; otherwise null. */
     String conflict() {
@@ -81,29 +80,32 @@ public record Recoveries(List<SurveyedServer> members) {
         boolean isFromBefore = hasUsualIds
                 && list.version() != 0
                 && Zxid.epoch(list.version()) < first.peer().recoveredEpoch();
-        return subject
-                + (usual.isEmpty()
-                        ? ", and its usual voters are unknown. When all servers have their final member list, run paddock recover --end."
-                        : ". It ends when the usual voters " + usual + " all serve as voters"
-                                + (hasUsualIds ? ", with any groups and weights that they had" : "")
-                                + (isFromBefore
-                                        ? ". A dynamic member list from before the recovery does not count"
-                                        : "")
-                                + ". To keep other voters, run paddock recover --end.")
-                + returnOutageWarning(list, usual)
-                + " See " + RETURN_SECTION + ".";
+        String condition = (hasUsualIds ? ", with any groups and weights that they had" : "")
+                + (isFromBefore ? ". A dynamic member list from before the recovery does not count" : "");
+        boolean haveAllJoined =
+                members.stream().allMatch(member -> member.report().hasLeader());
+        return subject + ". " + RecoverySteps.end(usual, condition, list, !hasUsualIds)
+                + (haveAllJoined ? "" : " " + RecoverySteps.join(first.name()));
     }
 
     /**
-     * Returns a warning if the return to the usual voters interrupts writes. A member list with a version is dynamic, and changes without a
-     * restart.
+     * Returns the sentences for an ensemble without a quorum, if the survivor of a recovery runs and waits for the other servers. Otherwise
+     * returns null. That includes servers that know of different recoveries, because the operator must then choose one.
      */
-    private static String returnOutageWarning(Ensemble list, List<Long> usual) {
-        boolean hasOutage = list != null
-                && list.version() == 0
-                && !list.voters().equals(usual)
-                && !list.voters().stream().allMatch(list::decidesWithout);
-        return hasOutage ? " Writes stop while one of the voters " + list.voters() + " restarts." : "";
+    String awaitedJoin() {
+        for (SurveyedServer survivor : members) {
+            HistoryReport history = survivor.peer().history();
+            if (history != null && history.isWaitingSurvivor()) {
+                RecoveryId recovery = history.recovery();
+                boolean hasRival = members.stream()
+                        .map(Recoveries::knownTo)
+                        .anyMatch(other -> !other.isSame(recovery) && !recovery.follows(other));
+                if (!hasRival) {
+                    return " A recovery has begun on " + survivor.name() + ". " + RecoverySteps.join(survivor.name());
+                }
+            }
+        }
+        return null;
     }
 
     private List<SurveyedServer> inProgress() {

@@ -6,6 +6,7 @@ import io.paddock.server.ensemble.Ensemble;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -53,7 +54,8 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
         if (conflict != null) {
             return new Verdict(State.CRITICAL, null, conflict, problems);
         } else if (active.isEmpty()) {
-            return new Verdict(State.CRITICAL, null, outage(rows, ensemble), problems);
+            String nextStep = Objects.requireNonNullElse(recoveries.awaitedJoin(), NO_QUORUM);
+            return new Verdict(State.CRITICAL, null, outage(rows, ensemble, nextStep), problems);
         } else if (leaders.size() > 1) {
             return new Verdict(
                     State.CRITICAL,
@@ -87,20 +89,20 @@ public record Verdict(State state, Integer tolerated, String summary, List<Strin
         return new Verdict(state, margin.tolerated(), margin.summary() + recoveries.nextStep(), problems);
     }
 
-    private static String outage(List<ServerRow> rows, Ensemble ensemble) {
+    private static String outage(List<ServerRow> rows, Ensemble ensemble, String nextStep) {
         if (rows.stream().noneMatch(row -> row.member().isRunning())) {
             return rows.stream().anyMatch(ServerRow::isRunning)
                     ? "No server responds yet. The local server opens its client port after it has loaded its data."
                     : "No server responds.";
         }
         if (ensemble == null || ensemble.isQuorum(ids(rows, row -> row.role().isUncertain())::contains)) {
-            return "No server that responded has a quorum, but other servers may." + NO_QUORUM;
+            return "No server that responded has a quorum, but other servers may." + nextStep;
         }
         Set<Long> running = ids(rows, ServerRow::isRunning);
         running.retainAll(ensemble.voters());
         return "There is no quorum. " + running.size() + " of "
                 + ensemble.voters().size() + " voters " + (running.size() == 1 ? "is" : "are") + " running."
-                + NO_QUORUM;
+                + nextStep;
     }
 
     /** Computes how many more servers may fail. At least one of the servers must be active. */

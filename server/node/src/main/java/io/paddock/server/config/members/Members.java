@@ -38,6 +38,9 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
 
     public static final String ID_FILE = "myid";
 
+    /** The text of the problem that a server of an ensemble has no ID. */
+    public static final String MISSING_ID = "myid file is missing";
+
     public static Members read(Settings settings) {
         checkEnsembleKeys(settings);
         Collection<Setting> entries = memberEntries(settings);
@@ -49,8 +52,9 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
                         .count();
         boolean distributed = complete ? judge(settings, lines) : lines.size() > 1;
         Path idFile = idFile(settings);
-        boolean hasId = idFile != null && Files.isRegularFile(idFile);
-        OptionalLong readId = hasId ? serverId(settings, idFile) : OptionalLong.empty();
+        boolean hasFile = idFile != null && Files.isRegularFile(idFile);
+        OptionalLong readId = hasFile ? serverId(settings, idFile) : settings.assumedServerId();
+        boolean hasId = hasFile || (idFile != null && readId.isPresent());
         long serverId = readId.orElse(0);
         Ensemble ensemble = null;
         if (distributed) {
@@ -58,9 +62,7 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
                     .withVersion(version(settings));
             if (!hasId) {
                 settings.refuse(
-                        settings.find(Keys.DATA_DIR),
-                        "myid file is missing",
-                        "this server's ID in the file myid in dataDir");
+                        settings.find(Keys.DATA_DIR), MISSING_ID, "this server's ID in the file myid in dataDir");
             } else if (complete && readId.isPresent()) {
                 MemberList.checkOwn(settings, ensemble, idFile, serverId);
             }

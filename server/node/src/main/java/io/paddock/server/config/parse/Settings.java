@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,6 +34,7 @@ public final class Settings {
     private final Properties systemProperties;
     private final List<Problem> problems;
     private final Set<Key> asked = new HashSet<>();
+    private OptionalLong assumedServerId = OptionalLong.empty();
 
     /** @param path where the file is; null if the settings come from somewhere else */
     public Settings(
@@ -49,6 +51,15 @@ public final class Settings {
     /** Returns the same settings, whose use does not count for {@link #wasAsked}. */
     public Settings copy() {
         return new Settings(file, path, entries.values(), systemProperties, problems);
+    }
+
+    /** Makes these settings count as if the file {@code myid} held this ID. */
+    public void assumeServerId(long id) {
+        assumedServerId = OptionalLong.of(id);
+    }
+
+    public OptionalLong assumedServerId() {
+        return assumedServerId;
     }
 
     public String file() {

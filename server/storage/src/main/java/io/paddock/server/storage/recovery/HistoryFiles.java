@@ -137,13 +137,16 @@ public final class HistoryFiles {
     /** Like {@link #replace}, for a history that a recovery has given up. It may have the only copy of acknowledged writes, so no purge removes it. */
     public void supersede(TreeCapture received, Path draft, SnapshotOptions options, Runnable moved)
             throws IOException {
+        // A new observer has only the empty snapshot that it wrote when it started.
+        boolean hadWrites = !LogFile.list(disk, logDirectory).isEmpty()
+                || SnapshotFile.list(disk, snapDirectory).stream().anyMatch(snapshot -> snapshot.zxid() != 0);
         List<Path> folders = new HistoryReplacement(disk, new DataDirs(snapDirectory, logDirectory))
                 .setAside(
                         write(received, draft, options, moved),
                         name -> SnapshotFile.isNamed(name) || LogFile.isNamed(name));
-        if (!folders.isEmpty()) {
+        if (hadWrites && !folders.isEmpty()) {
             LOG.warn(
-                    "This server has joined a recovered ensemble. Its previous data, which may have lost writes, is in {}",
+                    "This server has joined a recovered ensemble. Its previous data, which may hold lost writes, is in {}",
                     folders);
         }
     }

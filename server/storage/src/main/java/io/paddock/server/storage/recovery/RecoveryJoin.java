@@ -5,6 +5,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.context.RecoveryMark;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.io.TextFiles;
 import io.paddock.server.storage.markers.StandaloneFile;
 import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.JoinedRecovery;
@@ -169,6 +170,23 @@ public final class RecoveryJoin {
         if (!waits) {
             file.delete();
         }
+        return folders;
+    }
+
+    /**
+     * Joins a machine that has neither data nor the file {@code myid}. No server starts without that file, so it is written last. After a
+     * crash at any point, the machine either cannot start or has joined. It can never vote as a new server under the list that it had.
+     */
+    public List<Path> applyOnEmptyMachine(
+            Disk disk,
+            long sid,
+            HistoryReport source,
+            Effect effect,
+            Ensemble members,
+            QuorumRecovery.MemberWriter writer)
+            throws IOException {
+        List<Path> folders = apply(disk, sid, source, effect, members, writer);
+        TextFiles.replace(disk, directories.snapshots().resolveSibling("myid"), sid + "\n");
         return folders;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.server.QuorumFixture;
+import io.paddock.server.storage.LogLines;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.storage.log.Records;
@@ -48,6 +49,30 @@ class HistoryFilesTest {
         }
         assertThat(disk.list(Records.LOGS)).containsExactly("replaced-1", "snapshot.100000000");
         assertThat(disk.list(Records.LOGS.resolve("replaced-1"))).containsExactly("log.1");
+    }
+
+    @Test
+    void aRecoveryWarnsOfLostWritesOnlyIfTheServerHadWrites() throws Exception {
+        snapshot(0);
+        assertThat(warningsOfRecovery(5)).as("a new observer").isEmpty();
+        assertThat(warningsOfRecovery(9)).singleElement().asString().contains("lost writes", "before-restore-2");
+    }
+
+    @Test
+    void aRecoveryWarnsOfWritesThatOnlyTheLogHas() throws Exception {
+        snapshot(0);
+        Records.write(disk, Records.small(), 1);
+        assertThat(warningsOfRecovery(5)).hasSize(1);
+    }
+
+    private List<String> warningsOfRecovery(long epoch) throws IOException {
+        Tree tree = new Tree(1);
+        tree.lastZxid(epoch << 32);
+        try (LogLines log = new LogLines(HistoryFiles.class);
+                TreeCapture capture = tree.capture()) {
+            files.supersede(capture, null, SnapshotOptions.DEFAULTS, () -> {});
+            return log.lines().stream().filter(line -> line.startsWith("WARN")).toList();
+        }
     }
 
     @Test

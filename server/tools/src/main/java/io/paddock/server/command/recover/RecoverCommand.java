@@ -5,6 +5,7 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.admin.verdict.Parallel;
+import io.paddock.server.admin.verdict.RecoverySteps;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.command.terminal.Subcommand;
@@ -16,6 +17,7 @@ import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.remote.Member;
 import io.paddock.server.runtime.settings.StorageSettings;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.files.ChangeFailure;
 import io.paddock.server.storage.files.DataReplacement;
@@ -27,6 +29,7 @@ import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryEnd;
 import io.paddock.server.storage.recovery.RecoveryJoin;
 import io.paddock.server.toolkit.MeteredDisk;
+import io.paddock.server.zab.history.HistoryReport;
 import io.paddock.server.zab.history.RecoveryId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -50,7 +53,7 @@ import picocli.CommandLine.Option;
  * its plan and, with {@code --apply}, changes the files of the stopped local server. Used by the main thread.
  *
  * <p>With {@code --voters}, it starts a <em>recovery</em>: this server's data becomes the ensemble's data, in a new epoch and with new
- * voters (see {@link QuorumRecovery}). With {@code --join}, this server adopts the member list of a server that was recovered. With
+ * voters (see {@link QuorumRecovery}). With {@code --join}, this server or an empty machine adopts the member list of a recovered server. With
  * {@code --end}, it declares the recovery finished with the current voters.
  */
 @Command(
@@ -88,6 +91,9 @@ public final class RecoverCommand implements Subcommand {
     @Option(names = "--join", description = "Take the member list of a recovered server.")
     boolean join;
 
+    @Option(names = "--myid", paramLabel = "ID", description = "With --join: the ID of an empty machine.")
+    Long myid;
+
     @Option(names = "--end", description = "End the recovery with the current voters.")
     boolean end;
 
@@ -97,8 +103,13 @@ public final class RecoverCommand implements Subcommand {
     @Option(names = "--apply", description = "Make the changes.")
     boolean apply;
 
+    @Option(names = "--json", description = "Print JSON.")
+    boolean json;
+
     @Mixin
     ServerOptions servers;
+
+    private RecoverOutput out;
 
     @Override
     public Exit run(Terminal terminal) throws IOException, InterruptedException {
@@ -110,8 +121,14 @@ public final class RecoverCommand implements Subcommand {
         }
         if (discard && !join && !end) {
             throw new UsageError("--discard needs --join or --end.");
+        } else if (myid != null && !(join && servers.isNamed())) {
+            throw new UsageError("--myid needs --join, and a recovered server in --server.");
         }
-        StoppedMember local = StoppedMember.read(terminal);
+        StoppedMember local = StoppedMember.read(terminal, myid);
+        out = new RecoverOutput(terminal, json);
+        out.field("action", join ? "join" : end ? "end" : "recover");
+        out.field("applied", apply);
+        out.field("id", local.id());
         try (DirectoryLock lock = local.lock(apply)) {
             assert lock != null;
             if (join) {
@@ -124,7 +141,11 @@ public final class RecoverCommand implements Subcommand {
         } catch (StorageProblem e) {
             throw new IOException(e.getMessage().replaceAll("\n *", " "), e);
         }
-        terminal.println(apply ? "Done. Start this server." : "Nothing was changed. Add --apply to continue.");
+        out.finish(
+                apply
+                        ? "Done. Start this server."
+                                + (join || end ? "" : " " + RecoverySteps.join("server " + local.id()))
+                        : "Nothing was changed. Add --apply to continue.");
         return Exit.OK;
     }
 
@@ -142,16 +163,11 @@ public final class RecoverCommand implements Subcommand {
         Ensemble next = QuorumRecovery.members(
                 peers.values(), voterIds, isDynamic || local.members().version() != 0, epoch);
         local.requireWritable(next);
-        printPlan(recovery.state(), lost, epoch, terminal);
-        printMembers(next, terminal);
-        terminal.println("Service resumes when a majority of the voters runs. "
-                + (next.sameMembers(local.members())
-                        ? "The other servers join by themselves."
-                        : isDynamic
-                                ? "The voters join by themselves. On each observer, run paddock recover --join."
-                                : "On each other server, run paddock recover --join."));
         Ensemble usual = recovery.usualVoters(local.members(), next);
-        printHowRecoveryEnds(usual, next, isDynamic, terminal);
+        printPlan(recovery.state(), lost, epoch, terminal);
+        printMembers(next);
+        out.println("Service resumes when a majority of the voters runs.");
+        printHowRecoveryEnds(usual, next);
         if (apply) {
             terminal.flush();
             FileChanges configuration = local.changes(next, epoch);
@@ -161,24 +177,18 @@ public final class RecoverCommand implements Subcommand {
                     epoch,
                     disk -> recovery.apply(
                             disk, epoch, System.currentTimeMillis(), next, usual, members -> configuration.write()));
-            local.printPreviousFiles(next, epoch, folders, terminal);
+            local.printPreviousFiles(next, epoch, folders, out);
         }
     }
 
-    private static void printHowRecoveryEnds(Ensemble usual, Ensemble next, boolean isDynamic, Terminal terminal) {
-        terminal.println(
-                usual == null
-                        ? "The usual voters are unknown. When all servers have their final member list, run paddock recover --end."
-                        : "The recovery ends when the usual voters " + usual.voters()
-                                + " all serve as voters"
-                                + (usual.groups().isEmpty() ? "" : ", with their groups and weights")
-                                + ". To keep other voters, run paddock recover --end later.");
-        if (!isDynamic
-                && (usual == null || !usual.sameVoters(next))
-                && !next.voters().stream().allMatch(next::decidesWithout)) {
-            terminal.println("The way back needs a rolling restart. Writes will stop while one of the voters "
-                    + next.voters() + " restarts.");
-        }
+    private void printHowRecoveryEnds(Ensemble usual, Ensemble next) {
+        out.field("usual_voters", usual == null ? null : usual.voters());
+        out.println("The recovery is then in progress. "
+                + RecoverySteps.end(
+                        usual == null ? List.of() : usual.voters(),
+                        usual == null || usual.groups().isEmpty() ? "" : ", with their groups and weights",
+                        next,
+                        usual == null || !usual.sameVoters(next)));
     }
 
     private void end(StoppedMember local, Terminal terminal) throws IOException {
@@ -186,8 +196,10 @@ public final class RecoverCommand implements Subcommand {
                 new MeteredDisk(new ReadOnlyDisk(), terminal.progress()),
                 local.directories(),
                 StorageSettings.recovery(local.config(), new Random().nextLong()));
+        out.field("epoch", recovery.epoch());
+        out.field("voters", local.members().voters());
         if (recovery.hasEnded()) {
-            terminal.println("The recovery in epoch " + recovery.epoch() + " has already ended on this server.");
+            out.println("The recovery in epoch " + recovery.epoch() + " has already ended on this server.");
             return;
         }
         Ensemble other = recovery.otherVoters(local.members());
@@ -201,11 +213,11 @@ public final class RecoverCommand implements Subcommand {
                         difference
                                 + " Finish the change of the list first. If this is a copy for another ensemble, add --discard.");
             }
-            terminal.println(difference);
+            out.println(difference);
         }
-        terminal.println("This ends the recovery in epoch " + recovery.epoch() + " with the voters "
+        out.println("This ends the recovery in epoch " + recovery.epoch() + " with the voters "
                 + local.members().voters() + ". The servers with these voters learn that when this server starts.");
-        terminal.println(
+        out.println(
                 "Afterwards, servers that get an earlier member list can elect a second leader, and acknowledged writes can be lost."
                         + " Replace that list everywhere, also in configuration management.");
         if (apply) {
@@ -292,27 +304,44 @@ public final class RecoverCommand implements Subcommand {
         }
     }
 
-    private static void printPlan(RecoveredState data, List<Long> lost, long epoch, Terminal terminal) {
-        terminal.println(describeLastZxid(data));
+    private void printPlan(RecoveredState data, List<Long> lost, long epoch, Terminal terminal) {
+        addDataFields(data);
+        out.field("epoch", epoch);
+        out.field("unresponsive", lost);
+        out.field("sessions", data.tree().sessions().size());
+        out.field("ephemerals", data.tree().ephemeralCount());
+        out.println(describeLastZxid(data));
         if (data.statistics().digestMismatches() > 0) {
             terminal.warn(
                     "The data does not match the digests in its log. Prefer another server, if one has survived.");
         }
         if (!lost.isEmpty()) {
-            terminal.println("The servers " + lost + " do not respond. Make sure that they serve no clients.");
+            out.println("The servers " + lost + " do not respond. Make sure that they serve no clients.");
         }
-        terminal.println(
+        out.println(
                 "Later writes are lost, even if they were acknowledged. Their versions and sequence numbers can recur.");
-        terminal.println(
+        out.println(
                 "Once this recovery serves, writes that the old servers accept from now on are lost too. If the others serve again first, run paddock recover --join here before you start this server.");
-        terminal.println("Sessions to close: " + data.tree().sessions().size() + ". Ephemeral znodes to delete: "
+        out.println("Sessions to close: " + data.tree().sessions().size() + ". Ephemeral znodes to delete: "
                 + data.tree().ephemeralCount() + ".");
-        terminal.println("The new epoch is " + epoch + ", so zxids and fencing tokens keep rising.");
+        out.println("The new epoch is " + epoch + ", so zxids and fencing tokens keep rising.");
     }
 
-    private static void printMembers(Ensemble members, Terminal terminal) {
-        terminal.println("The new members:");
-        EnsembleText.linesWithoutVersion(members).forEach(line -> terminal.println("  " + line));
+    /** @param data null if this server has none */
+    private void addDataFields(RecoveredState data) {
+        out.field("last_zxid", data == null ? null : Zxid.toHex(data.lastZxid()));
+        out.field(
+                "last_write",
+                data == null || data.newestTimeMs() == 0
+                        ? null
+                        : Instant.ofEpochMilli(data.newestTimeMs()).toString());
+    }
+
+    private void printMembers(Ensemble members) {
+        out.field("voters", members.voters());
+        out.field("members", EnsembleText.linesWithoutVersion(members));
+        out.println("The new members:");
+        EnsembleText.linesWithoutVersion(members).forEach(line -> out.println("  " + line));
     }
 
     private void join(StoppedMember local, Terminal terminal) throws IOException, InterruptedException {
@@ -320,7 +349,11 @@ public final class RecoverCommand implements Subcommand {
                 new MeteredDisk(new ReadOnlyDisk(), terminal.progress()),
                 local.directories(),
                 StorageSettings.recovery(local.config(), new Random().nextLong()));
-        Member serverToJoin = chooseServerToJoin(data, terminal);
+        List<Member> all = servers.members(terminal).list();
+        if (local.lacksId()) {
+            requireUnusedId(local, data, all);
+        }
+        Member serverToJoin = chooseServerToJoin(data, all);
         Ensemble next = serverToJoin.peer().members().withHostsOf(local.members());
         if (next.peer(local.id()) == null) {
             throw new IOException("The list of " + serverToJoin.name() + " has no server " + local.id()
@@ -345,34 +378,54 @@ public final class RecoverCommand implements Subcommand {
                             + " To give it up, add --discard. To keep it, start this server, and run paddock recover --join on the others.");
         }
         boolean keepsData = effect == RecoveryJoin.Effect.KEEPS_DATA;
-        terminal.println("This server joins " + target + (keepsData ? ". It will set any older data aside." : "."));
+        addDataFields(data.state());
+        out.field("epoch", epoch);
+        out.field("source", serverToJoin.id());
+        out.println(
+                local.lacksId()
+                        ? "This empty machine becomes server " + local.id() + ", and joins " + target + "."
+                        : "This server joins " + target + (keepsData ? ". It will set any older data aside." : "."));
         if (!keepsData && data.state() != null) {
-            terminal.println(describeLastZxid(data.state()) + " It is set aside.");
-            terminal.println("Writes that only this data has are lost. Its zxids and fencing tokens can recur.");
+            out.println(describeLastZxid(data.state()) + " It is set aside.");
+            out.println("Writes that only this data has are lost. Its zxids and fencing tokens can recur.");
         } else if (data.state() != null && Zxid.epoch(data.state().lastZxid()) < epoch) {
-            terminal.println(
+            out.println(
                     describeLastZxid(data.state()) + " It no longer votes. Writes that only this data has are lost.");
         }
-        printMembers(next, terminal);
+        printMembers(next);
         if (apply) {
             FileChanges configuration = local.changes(next, epoch);
             configuration.tryOut();
             List<Path> folders;
             try {
-                folders = data.apply(
-                        FileDisk.withPermissionsOf(file -> file.resolveSibling("acceptedEpoch")),
-                        local.id(),
-                        serverToJoin.peer().history(),
-                        effect,
-                        next,
-                        members -> configuration.write());
+                Disk disk = FileDisk.withPermissionsOf(file -> file.resolveSibling("acceptedEpoch"));
+                HistoryReport source = serverToJoin.peer().history();
+                QuorumRecovery.MemberWriter writer = members -> configuration.write();
+                folders = local.lacksId()
+                        ? data.applyOnEmptyMachine(disk, local.id(), source, effect, next, writer)
+                        : data.apply(disk, local.id(), source, effect, next, writer);
             } catch (IOException e) {
                 throw new ChangeFailure(
                         "finish the join",
                         e,
                         "No data was deleted. Correct the cause, and repeat the command before you start the server.");
             }
-            local.printPreviousFiles(next, epoch, folders, terminal);
+            local.printPreviousFiles(next, epoch, folders, out);
+        }
+    }
+
+    /** Two servers with one ID, or data under another server's ID, could vote for a history without acknowledged writes. */
+    private static void requireUnusedId(StoppedMember local, RecoveryJoin data, List<Member> all) throws IOException {
+        if (data.state() != null) {
+            throw new IOException(
+                    "This machine has data in " + local.directories().snapshots()
+                            + ", but no myid file. Put that file back if the data is this server's. Otherwise move the data away.");
+        }
+        for (Member member : all) {
+            if (member.isRunning() && member.id() == local.id()) {
+                throw new IOException("Server " + local.id() + " is running at " + member.location()
+                        + ". Give --myid the ID of the lost server that this machine replaces.");
+            }
         }
     }
 
@@ -380,8 +433,7 @@ public final class RecoverCommand implements Subcommand {
      * Chooses the running server whose member list this server adopts. It does not simply pick the highest epoch, which may belong to an
      * abandoned recovery.
      */
-    private Member chooseServerToJoin(RecoveryJoin data, Terminal terminal) throws IOException, InterruptedException {
-        List<Member> all = servers.members(terminal).list();
+    private Member chooseServerToJoin(RecoveryJoin data, List<Member> all) throws IOException {
         List<Member> candidates = all.stream()
                 .filter(member ->
                         member.peer().history() != null && member.peer().members() != null)

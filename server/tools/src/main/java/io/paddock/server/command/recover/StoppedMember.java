@@ -5,6 +5,8 @@ import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.members.MemberFiles;
+import io.paddock.server.config.members.Members;
+import io.paddock.server.config.parse.Problem;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.remote.LocalConfig;
@@ -22,15 +24,20 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** The stopped server on which {@code paddock recover} runs, with the configuration that its next start would read. */
-record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
+/**
+ * The stopped server on which {@code paddock recover} runs, with the configuration that its next start would read.
+ *
+ * @param lacksId true if the machine has no {@code myid} file yet, and the operator has given the ID
+ */
+record StoppedMember(Path file, ServerConfig config, boolean inContainer, boolean lacksId) {
 
     /** The container image's entry point creates this marker file if it generates a zoo.cfg in order to run a tool instead of the server. */
     private static final String GENERATED = ".zoo.cfg.generated";
 
     private static final Pattern PROPERTY = Pattern.compile("(?<!\\S)-D([^\\s=]+)=(\\S*)");
 
-    static StoppedMember read(Terminal terminal) throws IOException {
+    /** @param givenId the value of {@code --myid}, or null */
+    static StoppedMember read(Terminal terminal, Long givenId) throws IOException {
         Path file = LocalConfig.read(terminal.environment()).file();
         if (file == null) {
             throw new IOException("There is no zoo.cfg. Pass --config.");
@@ -39,16 +46,44 @@ record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
         PROPERTY.matcher(terminal.environment().getOrDefault("PADDOCK_SERVER_FLAGS", ""))
                 .results()
                 .forEach(flag -> flags.setProperty(flag.group(1), flag.group(2)));
-        if (!(ServerConfigReader.read(file, flags) instanceof ConfigResult.Accepted accepted)) {
+        ConfigResult result = ServerConfigReader.read(file, flags);
+        boolean lacksId =
+                result.problems().stream().anyMatch(problem -> problem.text().equals(Members.MISSING_ID));
+        if (lacksId) {
+            result = readForEmptyMachine(file, flags, givenId);
+        }
+        if (!(result instanceof ConfigResult.Accepted accepted)) {
             throw new IOException(
                     "The server cannot start with " + file + ". Run paddock doctor " + file + " to see why.");
         } else if (accepted.config().ensemble() == null) {
             throw new IOException(file + " describes a standalone server, which needs no quorum. Start it.");
+        } else if (givenId != null && givenId != accepted.config().serverId()) {
+            throw new IOException("--myid is " + givenId + ", but the myid file in "
+                    + accepted.config().storage().dataDir() + " has "
+                    + accepted.config().serverId()
+                    + ". Correct the option, or check that this is the right machine.");
         }
         return new StoppedMember(
                 file.toAbsolutePath(),
                 accepted.config(),
-                !terminal.environment().getOrDefault("PADDOCK_CONTAINER", "").isEmpty());
+                !terminal.environment().getOrDefault("PADDOCK_CONTAINER", "").isEmpty(),
+                lacksId);
+    }
+
+    /** Names the problem itself, because the doctor would only report the missing ID. */
+    private static ConfigResult readForEmptyMachine(Path file, Properties flags, Long id) throws IOException {
+        if (id == null) {
+            throw new IOException(
+                    "The dataDir of " + file
+                            + " has no myid file. On an empty machine that replaces a lost server, run paddock recover --join --myid ID.");
+        }
+        ConfigResult result = ServerConfigReader.readAs(id, file, flags);
+        for (Problem problem : result.problems()) {
+            if (problem.severity().refuses()) {
+                throw new IOException("Server " + id + " could not start with " + file + ": " + problem.sentence());
+            }
+        }
+        return result;
     }
 
     long id() {
@@ -135,11 +170,14 @@ record StoppedMember(Path file, ServerConfig config, boolean inContainer) {
         return changes;
     }
 
-    void printPreviousFiles(Ensemble next, long epoch, List<Path> folders, Terminal terminal) throws IOException {
-        if (!next.equals(members())) {
-            terminal.println("The previous configuration is in " + previousFile(epoch) + ".");
+    void printPreviousFiles(Ensemble next, long epoch, List<Path> folders, RecoverOutput out) throws IOException {
+        boolean hasChanged = !next.equals(members());
+        out.field("previous_config", hasChanged ? previousFile(epoch).toString() : null);
+        out.field("previous_data", folders.stream().map(Path::toString).toList());
+        if (hasChanged) {
+            out.println("The previous configuration is in " + previousFile(epoch) + ".");
         }
-        folders.forEach(folder -> terminal.println("The previous data is in " + folder + "."));
+        folders.forEach(folder -> out.println("The previous data is in " + folder + "."));
     }
 
     private Path previousFile(long epoch) throws IOException {

@@ -2,6 +2,7 @@ package io.paddock.server.command.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.admin.verdict.RecoverySteps;
 import io.paddock.server.command.Run;
 import java.io.IOException;
 import java.util.List;
@@ -226,6 +227,32 @@ class StatusCommandTest {
 
         third.plays("observer", 12, member(3, 1) + ended);
         assertThat(status(first)).contains("HEALTHY").doesNotContain("recover");
+    }
+
+    @Test
+    void theJoinIsTheNextStepUntilEveryServerServes() throws Exception {
+        String join = RecoverySteps.join("server 1");
+        List.of(first, second, third).forEach(server -> server.responds("srvr", NOT_SERVING + "It is electing\n"));
+        first.responds("peer", member(1, 3) + history(11, 10));
+        second.responds("peer", member(2, 3) + history(1, 0));
+        third.responds("peer", member(3, 3) + history(1, 10));
+        assertThat(status(first)).contains("There is no quorum", "A recovery has begun on server 1. " + join);
+
+        third.responds("peer", member(3, 3) + history(21, 20) + "Recovery stamp: 7\n");
+        first.responds("peer", member(1, 3) + history(12, 10));
+        assertThat(status(first))
+                .as("an abandoned recovery")
+                .contains("no quorum")
+                .doesNotContain("--join");
+
+        String inProgress = history(12, 10) + "Recovery state: in progress\nUsual voters: [1, 2, 3]\n";
+        third.responds("peer", member(3, 3) + history(1, 0));
+        first.plays("leader", 12, member(1, 3) + inProgress);
+        second.plays("follower", 12, member(2, 3) + inProgress);
+        assertThat(status(first)).contains(join);
+
+        third.plays("follower", 12, member(3, 3) + inProgress);
+        assertThat(status(first)).contains("is in progress").doesNotContain("--join");
     }
 
     private static String history(long epoch, long recoveredEpoch) {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.recipes.Lock;
+import io.paddock.server.admin.verdict.RecoverySteps;
 import io.paddock.tests.tools.scripts.InProcess;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FileTree;
+import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +23,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +105,73 @@ class RecoveryRunbookTest {
         assertThat(writes.stream().sorted(Comparator.comparing(Write::path)).map(Write::token))
                 .isSorted()
                 .doesNotHaveDuplicates();
+    }
+
+    /** The survivor is behind, an empty machine replaces server 2, and server 3 returns with newer data. */
+    @Test
+    void anEmptyMachineJoinsAndTheLostWritesAreListed() throws Exception {
+        clients.shutdownNow();
+        assertThat(clients.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+        requireWritesOn(1);
+        ensemble.server(1).stop();
+        ensemble.awaitServing(LIMIT);
+        try (Client client = open(ensemble.server(3).connectString())) {
+            client.blocking().create(NewNode.persistent("/lost-write"));
+        }
+        ensemble.kill(List.of(2L, 3L));
+        FileTree.delete(dataDir(2));
+
+        String preview = run(1, 0, "recover --voters 1,2,3 --json");
+        assertThat(preview)
+                .hasLineCount(1)
+                .contains("\"applied\":false", "\"voters\":[1,2,3]", "\"unresponsive\":[2,3]", "\"last_zxid\":\"0x");
+        String nextStep = RecoverySteps.join("server 1");
+        assertThat(run(1, 0, "recover --voters 1,2,3 --apply")).endsWith(nextStep + "\n");
+        ensemble.server(1).begin();
+        Eventually.eventually(LIMIT, () -> assertThat(run(1, 4, "status")).contains(nextStep));
+
+        assertThat(join(2, 1, 1, "")).contains("--myid ID");
+        assertThat(join(2, 1, 1, " --myid 9")).contains("My id 9 not in the peer list");
+        assertThat(join(3, 1, 1, " --myid 2")).contains("--myid is 2, but");
+        assertThat(run(2, 0, "recover --join --myid 2 --server " + ensemble.connectString()))
+                .contains("This empty machine becomes server 2", "Nothing was changed");
+        assertThat(dataDir(2)).doesNotExist();
+        assertThat(join(2, 1, 1, " --myid 1")).contains("Server 1 is running");
+        Path idOfThird = dataDir(3).resolve("myid");
+        Path saved = Files.move(idOfThird, directory.resolve("myid"));
+        assertThat(join(3, 1, 1, " --myid 2")).contains("but no myid file");
+        Files.move(saved, idOfThird);
+
+        assertThat(join(2, 1, 0, " --myid 2 --json")).contains("\"action\":\"join\"", "\"last_zxid\":null");
+        assertThat(dataDir(2).resolve("myid")).hasContent("2");
+        assertThat(dataDir(2).resolve("version-2/paddock.quarantine")).exists();
+        join(2, 1, 0, " --myid 2"); // The operator may repeat the command.
+        ensemble.server(2).begin();
+        requireWritesOn(2);
+        assertThat(Eventually.eventually(LIMIT, () -> run(1, 3, "status"))).contains("is in progress", "--join");
+        join(3, 1, 0, "");
+        ensemble.server(3).begin();
+        requireWritesOn(3);
+
+        String listing = firstMatch(
+                        "bin/paddock (history .*)",
+                        Files.readString(Installation.repository().resolve("docs/runbooks/no-quorum.md")))
+                .replaceFirst("--since \\S+", "--since " + firstMatch("\"last_write\":\"([^\"]+)", preview));
+        String[] arguments = Pattern.compile(" ")
+                .splitAsStream(listing)
+                .map(argument ->
+                        argument.replace("/var/lib/paddock", dataDir(3).toString()))
+                .toArray(String[]::new);
+        assertThat(InProcess.merged(Map.of(), arguments).expectExit(0))
+                .contains("/lost-write")
+                .doesNotContain(writes.get(0).path());
+    }
+
+    private static String firstMatch(String pattern, String text) {
+        Matcher matcher = Pattern.compile(pattern).matcher(text);
+        assertThat(matcher.find()).as(text).isTrue();
+        return matcher.group(1);
     }
 
     @Test
@@ -235,6 +307,10 @@ class RecoveryRunbookTest {
                 sid,
                 exitCode,
                 "recover --join --server " + ensemble.server(source).connectString() + " --apply" + options);
+    }
+
+    private Path dataDir(long sid) {
+        return ensemble.dataOf(sid).getParent();
     }
 
     private Path config(long sid) {
