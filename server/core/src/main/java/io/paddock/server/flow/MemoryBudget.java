@@ -21,6 +21,9 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     /** Twice the default maximum size of a znode's data. */
     public static final int LOOP_BUFFER_BYTES_MAX = 2 << 20;
 
+    /** No heap allows a longer request. */
+    public static final int REQUEST_BYTES_MAX = 1000 << 20;
+
     /** An estimate of the fixed heap buffers of one busy event loop: deferred reads, a spare output array and a request. */
     private static final long EVENT_LOOP_BYTES = 7 * MIB;
 
@@ -140,7 +143,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
      */
     public int largestRequestBytes(long usedTreeBytes) {
         long heapLimit = Math.min(heapBytes / 12, (heapBytes - Math.min(usedTreeBytes, treeBytes())) / 10);
-        return (int) Math.min(1000 * MIB, Math.max(MIB, Math.min(heapLimit, directBytes / 4)));
+        return (int) Math.min(REQUEST_BYTES_MAX, Math.max(MIB, Math.min(heapLimit, directBytes / 4)));
     }
 
     /** The default limit on the ephemerals of one session. One transaction deletes them all, and needs about 700 bytes of heap per znode. */

@@ -11,9 +11,10 @@ import java.util.function.UnaryOperator;
  *
  * @param samples a representative sample of all requests, for each measure
  * @param slow the latest slow requests, newest first
+ * @param denied the latest requests that failed with {@code NoAuth}; they may be older than a minute
  * @param totals the totals since the server started
  */
-public record ActivityView(List<Sample> samples, List<Slow> slow, Totals totals) {
+public record ActivityView(List<Sample> samples, List<Slow> slow, List<RequestSummary> denied, Totals totals) {
 
     /** Returns the same requests with the paths that the function returns: each path itself, or an ancestor. */
     public ActivityView withPaths(UnaryOperator<Path> shorten) {
@@ -26,6 +27,7 @@ public record ActivityView(List<Sample> samples, List<Slow> slow, Totals totals)
                         .map(each ->
                                 new Slow(each.asked().withPath(shorten), each.bytes(), each.ms(), each.answeredMs()))
                         .toList(),
+                denied.stream().map(each -> each.withPath(shorten)).toList(),
                 totals);
     }
 

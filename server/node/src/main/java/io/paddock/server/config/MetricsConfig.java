@@ -124,7 +124,7 @@ public record MetricsConfig(
         settings.report(
                 Problem.Severity.ERROR,
                 settings.find(Keys.METRICS_CLASS),
-                "Custom metrics providers are not supported; using the default provider",
+                "Custom metrics providers are not supported; using the default provider instead of " + className,
                 "the class name of ZooKeeper's default, Prometheus or null provider");
         return Provider.DEFAULT;
     }

@@ -80,6 +80,8 @@ public enum Metric {
     OP_COUNT_FAILED(Kind.COUNTER),
     /** Requests refused for lack of authentication or permission. Paddock only. */
     OP_COUNT_UNAUTHORIZED(Kind.COUNTER),
+    /** The part of {@code op_count_unauthorized} that failed with {@code NoAuth}. Paddock only. */
+    OP_COUNT_NO_AUTH(Kind.COUNTER),
     /** Requests refused with {@code Unimplemented}. Paddock only. */
     OP_COUNT_UNIMPLEMENTED(Kind.COUNTER),
     /** Requests refused with any other error, for example because of a quota or a bad argument. Paddock only. */

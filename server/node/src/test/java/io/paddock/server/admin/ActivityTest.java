@@ -28,7 +28,7 @@ class ActivityTest {
     }
 
     private Activity activity() {
-        return new Activity(new ActivityView(samples, List.of(), Totals.NONE));
+        return new Activity(new ActivityView(samples, List.of(), List.of(), Totals.NONE));
     }
 
     @Test

@@ -109,7 +109,7 @@ public class EmptyServerView implements ServerView {
 
     @Override
     public ActivityView activity() {
-        return new ActivityView(List.of(), List.of(), ActivityView.Totals.NONE);
+        return new ActivityView(List.of(), List.of(), List.of(), ActivityView.Totals.NONE);
     }
 
     @Override

@@ -123,6 +123,33 @@ class TrialTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void theReportPassesWithNoAuthAndFailsForAProviderThatPaddockLacks() throws Exception {
+        startPair(Installation.apache(), setup -> {});
+        trial.init(ensemble, address(LEADER), "--allow-writes").expectExit(0);
+        assertThat(trial.report(3, "--json")).contains("\"passed\":false", "is not serving");
+        trial.start();
+        try (RawClient client = RawClient.session(trial.port())) {
+            for (String path : List.of("/read", "/written")) {
+                client.ok(
+                        Op.CREATE, Requests.create(path, new byte[0], List.of(new AclEntry(1, "ip", "192.0.2.1")), 0));
+            }
+            client.call(Op.GET_DATA, Requests.read("/read", false));
+            client.call(
+                    Op.MULTI,
+                    Requests.multi(List.of(
+                            new Requests.Part(Op.CHECK, Requests.pathAndNumber("/", -1)),
+                            new Requests.Part(Op.CREATE, Requests.create("/written/child", new byte[0], 0)))));
+        }
+        assertThat(trial.report(0))
+                .contains("NoAuth    2 requests, for /read, /written/child;", "Served    2 requests");
+        assertThat(trial.report(0, "--json")).hasLineCount(1).contains("\"passed\":true", "\"served\":2,");
+
+        trial.edit(text -> text + "authProvider.1=com.example.Tokens\n");
+        assertThat(trial.report(3)).contains("BLOCKER [custom-provider]", "com.example.Tokens");
+    }
+
     /** The server logs nothing about such a difference, because it cannot tell it from the overlap of a snapshot. */
     @ParameterizedTest(name = "{0}")
     @MethodSource(Versions.UNDER_TEST)
@@ -177,7 +204,9 @@ class TrialTest {
             expectLearners(2, 3);
 
             sendFailingRequests();
-            assertThat(trial.report(3)).contains("; 3 with an ordinary error", "Refused   1 unauthorized, 1 too_long");
+            assertThat(trial.report(3))
+                    .contains(
+                            "; 3 with an ordinary error", "Refused   1 too_long", "NoAuth    1 request, for /closed;");
             assertThat(trial.log()).doesNotContain("configuration differs", " ERROR ");
 
             trial.end();

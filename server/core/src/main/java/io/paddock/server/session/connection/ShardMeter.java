@@ -2,6 +2,7 @@ package io.paddock.server.session.connection;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.WatchEventType;
 
 /** Counts what a shard does. Called by its event loop alone. */
@@ -49,6 +50,14 @@ public interface ShardMeter {
 
     /** A request has failed with this error code, which is not 0. */
     default void failed(int err) {}
+
+    /**
+     * A request has failed with {@code NoAuth}. Follows {@link #failed}.
+     *
+     * @param request is only lent
+     * @param operation the request's body, or the part of a multi that has failed
+     */
+    default void denied(Request request, ClientRequest operation) {}
 
     /** A client's connection was closed, because its request is longer than the server accepts. */
     default void requestTooLong() {}

@@ -8,6 +8,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.GetWriteResult;
+import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetWatches;
@@ -141,7 +142,7 @@ public final class Responder {
         if (answer.outcome().err() == 0) {
             frameLimit.onWritten(write);
         }
-        countError(firstError(answer.outcome()));
+        countFirstError(write, answer.outcome());
         onResponded(write, out.size() - start - Integer.BYTES, answer.zxid());
         if (answer.outcome().err() == ErrorCode.UNIMPLEMENTED.code()
                 && write.body() != null
@@ -151,19 +152,28 @@ public final class Responder {
         }
     }
 
-    /** Returns the first error of an outcome. In a failed multi, one part has the error and the parts before it have 0. */
-    private static int firstError(Outcome outcome) {
+    /** In a failed multi, one part has the error and the parts before it have 0. */
+    private void countFirstError(Request write, Outcome outcome) {
         int err = outcome.err();
+        ClientRequest operation = write.body();
         List<Outcome> parts = outcome.parts();
         for (int i = 0; err == 0 && parts != null && i < parts.size(); i++) {
             err = parts.get(i).err();
+            if (err != 0
+                    && write.body() instanceof Multi multi
+                    && i < multi.ops().size()) {
+                operation = multi.ops().get(i);
+            }
         }
-        return err;
+        countError(write, operation, err);
     }
 
-    private void countError(int err) {
+    private void countError(Request request, ClientRequest operation, int err) {
         if (err != 0) {
             meter.failed(err);
+            if (err == ErrorCode.NO_AUTH.code()) {
+                meter.denied(request, operation);
+            }
         }
     }
 
@@ -309,7 +319,7 @@ public final class Responder {
         if (err == ErrorCode.OK && path != null) {
             meter.read(path, Integer.BYTES + bytes);
         }
-        countError(sasl ? decision.err().code() : err.code());
+        countError(request, request.body(), sasl ? decision.err().code() : err.code());
         onResponded(request, bytes, zxid);
         if ((sasl || request.type() == OpCode.AUTH) && decision.err() == ErrorCode.OK) {
             watches.onAuthenticated(request, out);

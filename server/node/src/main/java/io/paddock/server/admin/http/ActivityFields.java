@@ -41,6 +41,9 @@ public final class ActivityFields {
                         .toList());
         fields.put(
                 "slow_requests", view.slow().stream().map(ActivityFields::slow).toList());
+        fields.put(
+                "no_auth_requests",
+                view.denied().stream().map(ActivityFields::request).toList());
         return fields;
     }
 
@@ -78,13 +81,18 @@ public final class ActivityFields {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("time", slow.answeredMs());
         fields.put("ms", slow.ms());
-        fields.put("operation", String.valueOf(slow.asked().type()));
-        fields.put(
-                "path", slow.asked().path() == null ? null : slow.asked().path().toString());
-        fields.put("below_path", slow.asked().isShortened());
         fields.put("bytes", slow.bytes());
-        fields.put("address", slow.asked().client().getAddress().getHostAddress());
-        fields.put("session_id", slow.asked().session());
+        fields.putAll(request(slow.asked()));
+        return fields;
+    }
+
+    private static Map<String, Object> request(ActivityView.RequestSummary request) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("operation", String.valueOf(request.type()));
+        fields.put("path", request.path() == null ? null : request.path().toString());
+        fields.put("below_path", request.isShortened());
+        fields.put("address", request.client().getAddress().getHostAddress());
+        fields.put("session_id", request.session());
         return fields;
     }
 }

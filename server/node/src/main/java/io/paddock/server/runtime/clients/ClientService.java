@@ -291,6 +291,7 @@ public final class ClientService {
                         .sorted(Comparator.comparingLong(ActivityView.Slow::answeredMs)
                                 .reversed())
                         .toList(),
+                loops.stream().flatMap(loop -> loop.denied().stream()).toList(),
                 loops.stream().map(ActivityView::totals).reduce(ActivityView.Totals.NONE, ActivityView.Totals::plus));
     }
 

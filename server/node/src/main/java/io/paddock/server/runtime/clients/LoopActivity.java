@@ -2,6 +2,7 @@ package io.paddock.server.runtime.clients;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
 import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.ActivityView.Measure;
 import io.paddock.server.admin.ActivityView.RequestSummary;
@@ -16,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -24,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the client activity of one event loop for operators: the slow requests, and samples of the last minute's requests. There are
+ * Records the client activity of one event loop for operators: the slow requests, those that failed with {@code NoAuth}, and samples of the last minute's requests. There are
  * three sets of samples, one for each {@link Measure}: request count, bytes and latency. Recording a request costs a few additions, and
  * memory is bounded regardless of the load. Owned by the loop.
  */
@@ -41,6 +43,8 @@ final class LoopActivity {
     private static final int SAMPLES_MAX = 3 * 60 * WeightedSampler.PER_SECOND;
 
     private static final int SLOW_MAX = 100;
+
+    private static final int DENIED_MAX = 20;
 
     /** A longer path is recorded as its longest ancestor within this limit. */
     private static final int PATH_BYTES_MAX = 512;
@@ -60,6 +64,10 @@ final class LoopActivity {
     private final long startNanos = System.nanoTime();
     private final Map<Measure, ArrayDeque<WeightedRequest>> samples = new EnumMap<>(Measure.class);
     private final ArrayDeque<Slow> slow = new ArrayDeque<>();
+
+    /** The latest request for each path, oldest first, so that a client that retries cannot displace the other paths. */
+    private final Map<Path, RequestSummary> denied = new LinkedHashMap<>();
+
     private int requestsUntilAdapt;
 
     /** @param slowMs the latency from which a request counts as slow; 0 disables the detection */
@@ -84,7 +92,7 @@ final class LoopActivity {
         long byBytes = bytes.pass(allBytes);
         long byTime = time.pass(nanos);
         if ((byRequests | byBytes | byTime) != 0) {
-            RequestSummary summary = summarize(request);
+            RequestSummary summary = summarize(request, request.body());
             addSample(Measure.REQUESTS, byRequests, summary, nowNanos);
             addSample(Measure.BYTES, byBytes, summary, nowNanos);
             addSample(Measure.TIME, byTime, summary, nowNanos);
@@ -95,6 +103,14 @@ final class LoopActivity {
         if (nanos >= slowNanos) {
             recordSlow(request, allBytes, TimeUnit.NANOSECONDS.toMillis(nanos));
         }
+    }
+
+    void denied(Request request, ClientRequest operation) {
+        RequestSummary summary = summarize(request, operation);
+        if (denied.remove(summary.path()) == null && denied.size() == DENIED_MAX) {
+            denied.remove(denied.keySet().iterator().next());
+        }
+        denied.put(summary.path(), summary);
     }
 
     private void adapt(long nowNanos) {
@@ -114,8 +130,8 @@ final class LoopActivity {
         }
     }
 
-    private static RequestSummary summarize(Request request) {
-        Path path = RequestPath.subject(request.body());
+    private static RequestSummary summarize(Request request, ClientRequest operation) {
+        Path path = RequestPath.subject(operation);
         if (path != null && path.length() > PATH_BYTES_MAX) { // Use the longest ancestor that fits.
             path = Path.ofUtf8(Arrays.copyOf(path.utf8(), PATH_BYTES_MAX + 1)).parent();
         }
@@ -124,7 +140,7 @@ final class LoopActivity {
     }
 
     private void recordSlow(Request request, int allBytes, long ms) {
-        Slow entry = new Slow(summarize(request), allBytes, ms, System.currentTimeMillis());
+        Slow entry = new Slow(summarize(request, request.body()), allBytes, ms, System.currentTimeMillis());
         if (slow.size() == SLOW_MAX) {
             slow.remove();
         }
@@ -147,6 +163,10 @@ final class LoopActivity {
                 }
             }
         }
-        return new ActivityView(recent, List.copyOf(slow), new Totals(requests.total(), bytes.total(), time.total()));
+        return new ActivityView(
+                recent,
+                List.copyOf(slow),
+                List.copyOf(denied.values()),
+                new Totals(requests.total(), bytes.total(), time.total()));
     }
 }

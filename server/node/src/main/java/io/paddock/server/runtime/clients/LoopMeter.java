@@ -2,6 +2,7 @@ package io.paddock.server.runtime.clients;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
@@ -96,6 +97,12 @@ final class LoopMeter implements ShardMeter {
     @Override
     public void failed(int err) {
         OperationCounts.countError(counters, err);
+    }
+
+    @Override
+    public void denied(Request request, ClientRequest operation) {
+        counters.increment(Metric.OP_COUNT_NO_AUTH);
+        activity.denied(request, operation);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem;
 import io.paddock.server.config.parse.PropertyLines;
+import io.paddock.server.config.parse.Setting;
 import io.paddock.server.doctor.installation.JvmArguments;
 import io.paddock.server.doctor.installation.ServerJvm;
 import java.io.IOException;
@@ -52,16 +53,22 @@ record MemberSettings(Map<String, String> keys, Map<String, String> properties, 
         return Keys.isKnown(name) && !Keys.staysInFile(name) && (key == null || key.scope() != Key.Scope.BARE);
     }
 
-    private static Map<String, String> readKeys(Path file) throws IOException {
+    /** Returns the entries of a file in the format of {@code zoo.cfg}. */
+    static List<Setting> parse(Path file) throws IOException {
         List<Problem> problems = new ArrayList<>();
-        Map<String, String> keys = new LinkedHashMap<>();
-        PropertyLines.parse(TextFile.read(file, StandardCharsets.ISO_8859_1), file.toString(), problems)
-                .forEach(setting -> keys.put(setting.key(), setting.value()));
+        List<Setting> settings =
+                PropertyLines.parse(TextFile.read(file, StandardCharsets.ISO_8859_1), file.toString(), problems);
         for (Problem problem : problems) {
             if (problem.severity().refuses()) {
                 throw new IOException(problem.sentence());
             }
         }
+        return settings;
+    }
+
+    private static Map<String, String> readKeys(Path file) throws IOException {
+        Map<String, String> keys = new LinkedHashMap<>();
+        parse(file).forEach(setting -> keys.put(setting.key(), setting.value()));
         if (!keys.containsKey(Keys.INIT_LIMIT.name())) {
             throw new IOException(file + " is not the zoo.cfg of an ensemble's member, because it has no initLimit.");
         }

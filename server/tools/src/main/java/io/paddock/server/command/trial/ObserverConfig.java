@@ -46,6 +46,13 @@ record ObserverConfig(
             "dataLogDir|dynamicConfigFile|oraclePath|quorumListenOnAllIPs|(secureC|c)lientPort(Address)?"
                     + "|metricsPort.*|(metricsProvider|admin|autopurge|jmx)\\..*|(datadir|db)\\.autocreate");
 
+    /** The omitted keys that can be checked only on the member's machine, because they name its files or its interfaces. */
+    private static final Pattern LOCAL_KEYS =
+            Pattern.compile("dataLogDir|dynamicConfigFile|oraclePath|quorumListenOnAllIPs|(datadir|db)\\.autocreate");
+
+    /** A {@code server.N} line with which the member listens on all its interfaces. */
+    private static final Pattern WILDCARD_LINE = Pattern.compile("(0\\.0\\.0\\.0|\\[[0:]*]):.*");
+
     /** Properties that name the member's logs, or open its JMX port. */
     private static final Pattern OMITTED_PROPERTIES = Pattern.compile(
             "(zookeeper\\.(log|root|tracelog|admin|jmx)|log4j2?|logback|paddock\\.(log|start)|com\\.sun\\.management"
@@ -65,6 +72,22 @@ record ObserverConfig(
             if (!own.containsKey(key)
                     && !Keys.isMemberKey(key)
                     && !OMITTED_KEYS.matcher(key).matches()) {
+                append(text, key, value);
+            }
+        });
+        return text.toString();
+    }
+
+    /** Returns the member's settings that {@link #zooCfg} leaves out, and that {@link MemberCheck} can check on this machine. */
+    String memberOnly() {
+        StringBuilder text = new StringBuilder(
+                "# The member's settings that the observer does not use. paddock trial checks them together with zoo.cfg.\n");
+        member.keys().forEach((key, value) -> {
+            boolean isChecked = key.startsWith(Keys.SERVER)
+                    ? !WILDCARD_LINE.matcher(value).matches()
+                    : OMITTED_KEYS.matcher(key).matches()
+                            && !LOCAL_KEYS.matcher(key).matches();
+            if (isChecked) {
                 append(text, key, value);
             }
         });

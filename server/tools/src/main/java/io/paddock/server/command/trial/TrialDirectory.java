@@ -3,6 +3,7 @@ package io.paddock.server.command.trial;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.TextFile;
+import io.paddock.server.config.parse.Setting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ final class TrialDirectory {
         Files.setPosixFilePermissions(Files.createDirectories(path()), PosixFilePermissions.fromString("rwx------"));
         Files.writeString(Files.createDirectory(path().resolve("data")).resolve("myid"), observer.id() + "\n");
         Files.writeString(path().resolve("zookeeper-env.sh"), environment);
+        Files.writeString(memberOnlyFile(), observer.memberOnly());
         String servers = members.servers().stream().map(Server::toString).collect(Collectors.joining(","));
         Files.writeString(addressFile(), (members.tls() ? TLS : PLAINTEXT) + servers + "\n");
         // Write zoo.cfg last, so that no server can start without the member's flags.
@@ -74,6 +76,15 @@ final class TrialDirectory {
         } catch (IllegalArgumentException e) {
             throw new IOException(problem, e);
         }
+    }
+
+    /** Returns the settings of {@link ObserverConfig#memberOnly}. The operator may have deleted their file. */
+    List<Setting> memberOnly() throws IOException {
+        return Files.exists(memberOnlyFile()) ? MemberSettings.parse(memberOnlyFile()) : List.of();
+    }
+
+    private Path memberOnlyFile() {
+        return path().resolve("member-only.cfg");
     }
 
     private Path addressFile() {

@@ -11,7 +11,7 @@ import io.paddock.server.command.terminal.UsageError;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
-import io.paddock.server.config.parse.Problem;
+import io.paddock.server.doctor.report.ReportText;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.remote.ClientAddresses;
@@ -131,21 +131,26 @@ final class TrialInit implements Subcommand {
         }
     }
 
-    /** Validates the written files by reading them as the server will. */
-    private Exit check(MemberSettings member, Terminal terminal) {
+    /** Reads the written files as the server will, and runs the doctor's checks on the member's settings. */
+    private Exit check(MemberSettings member, Terminal terminal) throws IOException, InterruptedException {
         Properties properties = new Properties();
         properties.putAll(member.properties());
         ConfigResult result = ServerConfigReader.read(directory.config(), properties);
-        List<Problem> problems = result.problems().stream()
-                .filter(problem -> problem.severity() != Problem.Severity.INFO)
-                .filter(problem -> problem.kind() != Problem.Kind.VOTER_COUNT)
-                .toList();
         if (result instanceof ConfigResult.Accepted accepted) {
             describe(accepted.config(), terminal);
         }
-        problems.forEach(problem -> terminal.warn(problem.sentence()));
+        MemberCheck check = MemberCheck.run(directory, terminal.environment());
+        ReportText.entries(check.report()).forEach(terminal::note);
         if (result instanceof ConfigResult.Refused) {
+            if (!check.report().hasBlocker()) { // Only the observer's own settings are wrong.
+                result.problems().stream()
+                        .filter(problem -> problem.severity().refuses())
+                        .forEach(problem -> terminal.warn(problem.sentence()));
+            }
             terminal.note("Paddock refuses these settings. Correct them in " + directory.config() + ".");
+            return Exit.WARNING;
+        } else if (check.fails()) {
+            terminal.note(MemberCheck.FAILURE);
             return Exit.WARNING;
         }
         return Exit.OK;

@@ -6,15 +6,20 @@ import io.paddock.server.admin.status.ZooKeeperVersion;
 import io.paddock.server.admin.verdict.Lag;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.doctor.checks.HeapNeed;
+import io.paddock.server.doctor.report.ReportJson;
+import io.paddock.server.doctor.report.ReportText;
 import io.paddock.server.journal.Durations;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.remote.Status;
 import io.paddock.server.replica.DigestCounts;
 import io.paddock.server.space.SizeText;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,16 +41,26 @@ final class TrialReport {
             Metric.LARGE_REQUESTS_REJECTED,
             Metric.CLIENT_STATE_CONNECTIONS_CLOSED);
 
+    /** The most paths that the text names. */
+    private static final int PATHS_MAX = 10;
+
     private final Status observer;
     private final Lag<Status> lag;
     private final String mntr;
+    private final MemberCheck member;
+    private final Map<String, Object> fields = new LinkedHashMap<>();
     private final List<String> rows = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final String verdict;
     private Exit exit = Exit.OK;
 
-    /** @param lag null if no member has responded */
-    TrialReport(Status observer, Lag<Status> lag, String mntr) throws IOException {
+    /**
+     * @param lag null if no member has responded
+     * @param deniedPaths the paths of the latest requests that failed with {@code NoAuth}
+     */
+    TrialReport(Status observer, Lag<Status> lag, String mntr, List<String> deniedPaths, MemberCheck member)
+            throws IOException {
+        this.member = member;
         this.observer = observer;
         this.lag = lag != null && lag.leader().isServing() ? lag : null;
         this.mntr = mntr;
@@ -58,12 +73,48 @@ final class TrialReport {
         addLag();
         addHeap();
         addRequests();
+        addNoAuth(deniedPaths);
+        if (member.fails()) {
+            warnings.add(MemberCheck.FAILURE);
+        }
         verdict = computeVerdict();
+    }
+
+    /** The report for an observer that is not serving. */
+    TrialReport(Status observer, Path logs, MemberCheck member) {
+        this.observer = observer;
+        this.member = member;
+        this.lag = null;
+        this.mntr = "";
+        warnings.add(observer.isRunningButNotServing() ? observer.report().reason() : observer.problem());
+        warnings.add("Its log is in " + logs + ".");
+        verdict = "NOT VERIFIED: The observer at " + observer.server() + " is not serving.";
+    }
+
+    /** Whether a request has failed with {@code NoAuth}, according to these metrics. */
+    static boolean hasNoAuth(String mntr) {
+        return StatusParser.metric(name(Metric.OP_COUNT_NO_AUTH), mntr) > 0;
+    }
+
+    /** The figures are missing if the observer is not serving. */
+    Map<String, Object> json() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("passed", exit() == Exit.OK);
+        json.put("verified", verdict.startsWith("VERIFIED"));
+        json.put("summary", verdict);
+        json.put("problems", warnings);
+        json.put("observer", observer.server().toString());
+        json.putAll(fields);
+        json.put("doctor", ReportJson.document(member.report()));
+        return json;
     }
 
     List<String> lines() {
         List<String> lines = new ArrayList<>(rows);
-        lines.add("");
+        lines.addAll(ReportText.entries(member.report()));
+        if (!lines.isEmpty()) {
+            lines.add("");
+        }
         lines.add(verdict);
         warnings.forEach(warning -> lines.add("- " + warning));
         return lines;
@@ -101,6 +152,8 @@ final class TrialReport {
 
     private void addObserver() {
         long joins = Math.max(0, StatusParser.metric("cnt_" + name(Metric.OBSERVER_SYNC_TIME), mntr));
+        fields.put("uptime_ms", metric(Metric.UPTIME));
+        fields.put("synchronizations", joins);
         row(
                 "Observer",
                 observer.server() + ", up for " + Durations.text(metric(Metric.UPTIME)) + ", synchronized " + joins
@@ -115,6 +168,9 @@ final class TrialReport {
         long matched = metric(Metric.TREE_DIGESTS_MATCHED);
         long differed = metric(Metric.TREE_DIGESTS_DIFFERED);
         long early = metric(Metric.TREE_DIGESTS_DIFFERED_EARLY);
+        fields.put("digests_matched", matched);
+        fields.put("digests_mismatched", differed);
+        fields.put("digests_differed_early", early);
         row(
                 "Digests",
                 (matched + differed + early) + " transactions compared: " + matched + " matched, " + differed
@@ -131,12 +187,16 @@ final class TrialReport {
     }
 
     private void addLag() {
+        fields.put("lag", null);
         if (lag == null) {
             row("Lag", "unknown");
             warnings.add("No member has responded, so the lag is unknown. A TLS port needs --client-configuration.");
             return;
         }
         Status now = lag.learners().isEmpty() ? observer : lag.learners().get(0);
+        if (now.isServing()) {
+            fields.put("lag", lag.of(now.zxid()));
+        }
         row(
                 "Lag",
                 (now.isServing() ? lag.of(now.zxid()) + " transactions" : "unknown") + " behind "
@@ -150,14 +210,18 @@ final class TrialReport {
 
     private void addHeap() {
         long treeBytes = metric(Metric.TREE_BYTES);
-        long neededMb = HeapNeed.megabytes(treeBytes, 1);
+        long neededMb = HeapNeed.megabytes(treeBytes, 1, member.maxBufferBytes());
         long heapMb = metric(Metric.HEAP_LIMIT_BYTES) >> 20;
+        fields.put("znodes", metric(Metric.ZNODE_COUNT));
+        fields.put("tree_bytes", treeBytes);
+        fields.put("needed_heap_bytes", neededMb << 20);
+        fields.put("heap_limit_bytes", metric(Metric.HEAP_LIMIT_BYTES));
         row(
                 "Heap",
                 metric(Metric.ZNODE_COUNT) + " znodes take " + SizeText.of(treeBytes) + " and need a heap of "
                         + neededMb + " MB; the observer has " + heapMb + " MB");
         if (heapMb < neededMb) {
-            warnings.add("The heap is too small for this tree. Set ZK_SERVER_HEAP=" + neededMb
+            warnings.add("The heap is too small for this tree and jute.maxbuffer. Set ZK_SERVER_HEAP=" + neededMb
                     + " or more. See docs/deploy/sizing.md.");
         }
     }
@@ -168,20 +232,47 @@ final class TrialReport {
                 - metric(Metric.OP_COUNT_PING)
                 - sessions
                 - REFUSALS.stream().mapToLong(this::metric).sum();
+        fields.put("served", Math.max(0, served));
+        fields.put("sessions", sessions);
+        fields.put("failed", metric(Metric.OP_COUNT_FAILED));
         row(
                 "Served",
                 served <= 0
                         ? "no requests, so this trial says nothing about your clients"
                         : served + " requests, " + sessions + (sessions == 1 ? " new session; " : " new sessions; ")
                                 + metric(Metric.OP_COUNT_FAILED) + " with an ordinary error such as NoNode");
-        String refused = Stream.concat(REFUSALS.stream(), DISCONNECTS.stream())
-                .filter(metric -> metric(metric) > 0)
-                .map(metric -> metric(metric) + " " + name(metric).replace("op_count_", ""))
+        Map<String, Long> counts = new LinkedHashMap<>();
+        Stream.concat(REFUSALS.stream(), DISCONNECTS.stream()).forEach(metric -> {
+            long count =
+                    metric(metric) - (metric == Metric.OP_COUNT_UNAUTHORIZED ? metric(Metric.OP_COUNT_NO_AUTH) : 0);
+            counts.put(name(metric).replace("op_count_", ""), Math.max(0, count));
+        });
+        fields.put("refused", counts);
+        String refused = counts.entrySet().stream()
+                .filter(count -> count.getValue() > 0)
+                .map(count -> count.getValue() + " " + count.getKey())
                 .collect(Collectors.joining(", "));
         row("Refused", refused.isEmpty() ? "nothing" : refused);
         if (!refused.isEmpty()) {
             warnings.add(
                     "Clients were refused. Check whether ZooKeeper refuses them too. Without --allow-writes, refused_other includes every write. docs/operations/reference.md explains these counters.");
+        }
+    }
+
+    /** An ACL that refuses a client is at work, so this is no problem of the trial. The paths let the operator judge that. */
+    private void addNoAuth(List<String> paths) {
+        long count = metric(Metric.OP_COUNT_NO_AUTH);
+        fields.put("no_auth", count);
+        fields.put("no_auth_paths", paths);
+        if (count > 0) {
+            row(
+                    "NoAuth",
+                    count + (count == 1 ? " request" : " requests")
+                            + (paths.isEmpty()
+                                    ? ""
+                                    : ", for " + String.join(", ", paths.subList(0, Math.min(PATHS_MAX, paths.size()))))
+                            + (paths.size() > PATHS_MAX ? " and others" : "")
+                            + "; check that ZooKeeper refuses the same");
         }
     }
 

@@ -9,12 +9,15 @@ import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.remote.ClientAddresses;
 import io.paddock.server.remote.ClientSettings;
 import io.paddock.server.remote.LocalConfig;
+import io.paddock.server.remote.LocalKey;
+import io.paddock.server.remote.Members;
 import io.paddock.server.remote.Probe;
 import io.paddock.server.remote.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +39,9 @@ final class TrialReportCommand implements Subcommand {
             description = "Client properties, such as the TLS stores.")
     Path clientConfiguration;
 
+    @Option(names = "--json", description = "Print JSON.")
+    boolean json;
+
     @Override
     public Exit run(Terminal terminal) throws IOException, InterruptedException {
         TrialDirectory.Addresses members = directory.members();
@@ -44,18 +50,14 @@ final class TrialReportCommand implements Subcommand {
         ClientSettings settings =
                 ClientSettings.read(Objects.toString(clientConfiguration, null), System.getProperties(), "");
         ClientSettings own = settings.forPort(config.values().isSecure());
-        // Certificates rarely include the loopback address.
-        Probe probe = (ClientAddresses.isLoopback(address.host())
-                        ? own.with("zookeeper.ssl.hostnameVerification", false)
-                        : own)
-                .probe();
+        if (ClientAddresses.isLoopback(address.host())) { // Certificates rarely include the loopback address.
+            own = own.with("zookeeper.ssl.hostnameVerification", false);
+        }
+        Probe probe = own.probe();
+        MemberCheck member = MemberCheck.run(directory, terminal.environment());
         Status observer = probe.statusOf(address);
         if (!observer.isServing()) {
-            terminal.println("NOT VERIFIED: The observer at " + address + " is not serving.");
-            terminal.println("- "
-                    + (observer.isRunningButNotServing() ? observer.report().reason() : observer.problem()));
-            terminal.println("- Its log is in " + directory.path().resolve("logs") + ".");
-            return Exit.WARNING;
+            return print(new TrialReport(observer, directory.path().resolve("logs"), member), terminal);
         }
         // Use the member with the highest zxid in place of the leader, whose client port may be unknown.
         Probe memberProbe = settings.forPort(members.tls()).probe();
@@ -74,8 +76,39 @@ final class TrialReportCommand implements Subcommand {
                         again -> List.of(probe.statusOf(address)));
         // Read the metrics after measuring the lag. ZooKeeper's snapshots are fuzzy, so the digests may differ until
         // the observer has caught up with the transactions that were applied while its snapshot was written.
-        TrialReport report = new TrialReport(observer, lag, probe.ask(address, "mntr"));
-        report.lines().forEach(terminal::println);
+        String mntr = probe.ask(address, "mntr");
+        List<String> denied = TrialReport.hasNoAuth(mntr) ? deniedPaths(config, own, terminal) : List.of();
+        return print(new TrialReport(observer, lag, mntr, denied, member), terminal);
+    }
+
+    /** Asks as the observer's own user, so that the ACLs hide no name. */
+    private List<String> deniedPaths(LocalConfig config, ClientSettings settings, Terminal terminal)
+            throws InterruptedException {
+        LocalKey key = LocalKey.read(Map.of("PADDOCK_CONFIG", directory.config().toString()));
+        try {
+            Map<String, Object> activity =
+                    Members.localAdmin(config, null, settings.with(key)).get("activity", Map.of());
+            return activity.get("no_auth_requests") instanceof List<?> requests
+                    ? requests.stream()
+                            .map(request -> ((Map<?, ?>) request).get("path"))
+                            .filter(Objects::nonNull)
+                            .map(Object::toString)
+                            .distinct()
+                            .sorted()
+                            .toList()
+                    : List.of();
+        } catch (IOException e) {
+            terminal.warn("Cannot ask the observer which znodes failed with NoAuth: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    private Exit print(TrialReport report, Terminal terminal) {
+        if (json) {
+            terminal.json(report.json());
+        } else {
+            report.lines().forEach(terminal::println);
+        }
         return report.exit();
     }
 }

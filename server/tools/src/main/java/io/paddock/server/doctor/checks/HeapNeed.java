@@ -15,13 +15,27 @@ public final class HeapNeed {
         return new MemoryBudget(heapBytes, heapBytes, eventLoops).treeBytes();
     }
 
+    /** Returns the longest request that a server with this heap accepts even if its tree is full. */
+    public static int largestRequest(long heapBytes, int eventLoops) {
+        MemoryBudget budget = new MemoryBudget(heapBytes, heapBytes, eventLoops);
+        return budget.largestRequestBytes(budget.treeBytes());
+    }
+
+    /** Whether the heap has space for every request that {@code jute.maxbuffer} permits, as far as any heap has. */
+    public static boolean holdsRequests(long heapBytes, int eventLoops, int maxBufferBytes) {
+        return largestRequest(heapBytes, eventLoops) >= Math.min(maxBufferBytes, MemoryBudget.REQUEST_BYTES_MAX);
+    }
+
     /**
      * Returns the value for {@code ZK_SERVER_HEAP}: three times the tree's size, as in docs/deploy/sizing.md, and at least enough that the
-     * server does not warn.
+     * server warns neither of the tree nor of {@code jute.maxbuffer}.
+     *
+     * @param maxBufferBytes 0 for a tool that only loads the tree
      */
-    public static long megabytes(long treeBytes, int eventLoops) {
+    public static long megabytes(long treeBytes, int eventLoops, int maxBufferBytes) {
         long heapBytes = (3 * treeBytes / STEP_BYTES + 1) * STEP_BYTES;
-        while (treeBytes >= SpaceReport.WARN_SHARE * treeLimit(heapBytes, eventLoops)) {
+        while (treeBytes >= SpaceReport.WARN_SHARE * treeLimit(heapBytes, eventLoops)
+                || !holdsRequests(heapBytes, eventLoops, maxBufferBytes)) {
             heapBytes += STEP_BYTES;
         }
         return heapBytes >> 20;

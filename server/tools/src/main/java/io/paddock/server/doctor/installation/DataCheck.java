@@ -295,7 +295,7 @@ final class DataCheck {
                         "The tree does not fit into the heap of paddock doctor. The transaction log was not replayed, and the sizes are those of "
                                 + snapshot.name() + ".",
                         "If the machine has the memory to spare, set ZK_DOCTOR_HEAP="
-                                + HeapNeed.megabytes(footprint.heapBytes(), 1) + " or more.");
+                                + HeapNeed.megabytes(footprint.heapBytes(), 1, 0) + " or more.");
                 return new DataSize(
                         footprint.znodes(), footprint.heapBytes(), new TreeSize(disk.size(snapshot.path()), 0));
             }

@@ -4,17 +4,23 @@ import io.paddock.client.cli.output.Progress;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Setting;
 import io.paddock.server.doctor.checks.IndispensableVoters;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
 /** Runs all checks of {@code paddock doctor} on the files of one server. */
 public final class InstallationDoctor {
+
+    /** The name of the report's figure for the server's {@code jute.maxbuffer}. */
+    public static final String MAX_BUFFER_FIGURE = "maxBufferBytes";
 
     static final String READABLE = "Run paddock doctor as the server's user, and make the file readable for that user.";
 
@@ -54,10 +60,8 @@ public final class InstallationDoctor {
                         ? "A standalone server."
                         : "Server " + config.serverId() + " of an ensemble with "
                                 + config.ensemble().ensemble().voters().size() + " voters.");
-        try (URLClassLoader loader = jvm.classLoader()) {
-            AuthenticationCheck.run(config, properties, trusted, loader, report);
-        }
-        StoreCheck.run(config, report);
+        checkPortable(config, jvm, properties, trusted, report);
+        StoreCheck.checkNames(config, report);
         // Without groups, the parser has already warned about too few voters.
         if (config.ensemble() != null && !config.ensemble().ensemble().groups().isEmpty()) {
             IndispensableVoters.report(config.ensemble().ensemble(), report);
@@ -73,5 +77,45 @@ public final class InstallationDoctor {
         SpaceCheck.run(config, size, jvm.heapBytes(), report);
         ChangedDefaults.report(config, properties, report);
         return report;
+    }
+
+    /**
+     * Runs the checks that hold for a configuration that was copied from another server. They leave out the ports, the data, the scripts
+     * and the advice on the ensemble's layout.
+     *
+     * @param file a {@code zoo.cfg}, with any environment files beside it
+     * @param overrides take precedence over the file
+     */
+    public static Report checkCopy(Path file, List<Setting> overrides, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        Report report = new Report(file.toString());
+        ServerJvm jvm = ServerJvm.read(file.getParent(), false, environment, report);
+        Properties properties = jvm.properties();
+        ConfigResult result = ServerConfigReader.read(file, overrides, properties);
+        result.problems().stream()
+                .filter(problem ->
+                        problem.severity() != Problem.Severity.INFO && problem.kind() != Problem.Kind.VOTER_COUNT)
+                .forEach(problem -> ConfigProblems.report(problem, file, report));
+        if (result instanceof ConfigResult.Accepted accepted) {
+            checkPortable(accepted.config(), jvm, properties, RootTrust.allows(jvm, report), report);
+            SpaceCheck.checkRequests(accepted.config(), 0, jvm.heapBytes(), report);
+        } else {
+            report.skip(
+                    Check.CONFIG,
+                    file,
+                    "Paddock refuses this configuration, so authentication, certificates and host names were not checked.",
+                    "Fix the blockers first.");
+        }
+        return report;
+    }
+
+    private static void checkPortable(
+            ServerConfig config, ServerJvm jvm, Properties properties, boolean trusted, Report report)
+            throws IOException, InterruptedException {
+        try (URLClassLoader loader = jvm.classLoader()) {
+            AuthenticationCheck.run(config, properties, trusted, loader, report);
+        }
+        StoreCheck.checkExpiry(config, report);
+        HostNameCheck.run(config, report);
     }
 }

@@ -32,6 +32,7 @@ final class SpaceCheck {
         if (size != null) {
             checkHeap(config, size, heapBytes, report);
         }
+        checkRequests(config, size == null ? 0 : size.heapBytes(), heapBytes, report);
         Disk disk = new FileDisk();
         Path data = DataDirs.nearestExisting(config.storage().dataDir());
         Path log = DataDirs.nearestExisting(config.storage().dataLogDir());
@@ -54,10 +55,28 @@ final class SpaceCheck {
         }
     }
 
+    /** Warns if the heap is too small for the requests that {@code jute.maxbuffer} permits. */
+    static void checkRequests(ServerConfig config, long treeBytes, long heapBytes, Report report) {
+        int loops = CoreSettings.ioThreads(config);
+        int maxBufferBytes = config.limits().recordBytesMax();
+        report.figure(InstallationDoctor.MAX_BUFFER_FIGURE, maxBufferBytes);
+        if (heapBytes > 0 && !HeapNeed.holdsRequests(heapBytes, loops, maxBufferBytes)) {
+            report.warning(
+                    Check.HEAP,
+                    Keys.JUTE_MAXBUFFER.name(),
+                    "The setting permits requests of " + SizeText.of(maxBufferBytes) + ", but a heap of "
+                            + (heapBytes >> 20) + " MB guarantees only "
+                            + SizeText.of(HeapNeed.largestRequest(heapBytes, loops))
+                            + ". Longer requests can fail with MarshallingError.",
+                    "Set ZK_SERVER_HEAP=" + HeapNeed.megabytes(treeBytes, loops, maxBufferBytes)
+                            + " or more on all servers, or lower jute.maxbuffer.");
+        }
+    }
+
     private static void checkHeap(ServerConfig config, DataSize size, long heapBytes, Report report) {
         int loops = CoreSettings.ioThreads(config);
         long treeBytes = size.heapBytes();
-        long neededMb = HeapNeed.megabytes(treeBytes, loops);
+        long neededMb = HeapNeed.megabytes(treeBytes, loops, config.limits().recordBytesMax());
         report.describe(size.znodes() + " znodes take " + SizeText.of(treeBytes) + " in Paddock and need a heap of "
                 + neededMb + " MB, plus watches and connections. The configured heap is " + (heapBytes >> 20) + " MB.");
         report.figure("znodes", size.znodes());

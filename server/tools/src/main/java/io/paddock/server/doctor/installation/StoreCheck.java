@@ -21,7 +21,7 @@ final class StoreCheck {
 
     private StoreCheck() {}
 
-    static void run(ServerConfig config, Report report) {
+    static void checkExpiry(ServerConfig config, Report report) {
         TlsSettings servers = config.tls().servers();
         TlsSettings clients = config.tls().clients();
         // Loading each direction separately keeps an unusable client.keyStore from hiding the server's certificate.
@@ -31,6 +31,11 @@ final class StoreCheck {
                 .flatMap(settings -> certificates(settings).stream())
                 .distinct()
                 .forEach(own -> CertificateExpiry.check(own.certificate(), own.store(), report));
+    }
+
+    /** Checks that the other servers would accept this server's certificate as that of a member. */
+    static void checkNames(ServerConfig config, Report report) {
+        TlsSettings servers = config.tls().servers();
         if (servers == null || !servers.checksServerName()) {
             return;
         }

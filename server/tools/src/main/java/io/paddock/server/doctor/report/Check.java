@@ -29,6 +29,7 @@ public enum Check {
     ACCESS_POLICY,
     SESSION_SECRET,
     PORT,
+    DNS,
     LOGGING;
 
     public String id() {

@@ -68,6 +68,14 @@ public final class Report {
                 .orElse(0);
     }
 
+    public boolean hasBlocker() {
+        return findings.stream().anyMatch(finding -> finding.severity() == Severity.BLOCKER);
+    }
+
+    public boolean hasFinding(Check check) {
+        return findings.stream().anyMatch(finding -> finding.check() == check);
+    }
+
     String target() {
         return target;
     }
@@ -80,7 +88,7 @@ public final class Report {
         return skipped;
     }
 
-    Map<String, Long> figures() {
+    public Map<String, Long> figures() {
         return figures;
     }
 

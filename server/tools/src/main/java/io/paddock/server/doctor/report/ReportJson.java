@@ -22,6 +22,12 @@ public final class ReportJson {
     private ReportJson() {}
 
     public static String of(Report report) {
+        return Json.text(
+                document(report), json -> json.setHighestNonEscapedChar(0x7f).useDefaultPrettyPrinter());
+    }
+
+    /** Returns the same object as a value, for the JSON of another command. */
+    public static Record document(Report report) {
         List<Found> findings = report.findings().stream()
                 .map(each -> new Found(
                         each.severity().id(), each.check().id(), each.subject(), each.message(), each.remedy()))
@@ -29,8 +35,6 @@ public final class ReportJson {
         List<NotChecked> skipped = report.skipped().stream()
                 .map(each -> new NotChecked(each.check().id(), each.subject(), each.reason(), each.remedy()))
                 .toList();
-        return Json.text(
-                new Document(report.target(), report.exitCode(), report.summary(), report.figures(), findings, skipped),
-                json -> json.setHighestNonEscapedChar(0x7f).useDefaultPrettyPrinter());
+        return new Document(report.target(), report.exitCode(), report.summary(), report.figures(), findings, skipped);
     }
 }

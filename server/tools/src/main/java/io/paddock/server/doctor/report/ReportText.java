@@ -17,6 +17,14 @@ public final class ReportText {
         List<String> lines = new ArrayList<>();
         lines.add("Checked " + report.target());
         report.summary().forEach(sentence -> lines.add("  " + sentence));
+        lines.addAll(entries(report));
+        lines.addAll(List.of("", result(report)));
+        return lines.stream().map(ReportText::printable).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** Returns the lines of the findings and the skipped checks, each after an empty line. The caller must escape them. */
+    public static List<String> entries(Report report) {
+        List<String> lines = new ArrayList<>();
         for (Finding finding : report.findings()) {
             String heading = finding.severity() + " [" + finding.check().id() + "] " + finding.subject();
             lines.addAll(List.of("", heading, "  " + finding.message(), "  Remedy: " + finding.remedy()));
@@ -25,8 +33,7 @@ public final class ReportText {
             String heading = "NOT CHECKED [" + skipped.check().id() + "] " + skipped.subject();
             lines.addAll(List.of("", heading, "  " + skipped.reason(), "  To check it: " + skipped.remedy()));
         }
-        lines.addAll(List.of("", result(report)));
-        return lines.stream().map(ReportText::printable).collect(Collectors.joining("\n", "", "\n"));
+        return lines;
     }
 
     private static String result(Report report) {

@@ -122,7 +122,7 @@ public final class EnsembleDoctor {
         }
         DataComparison.run(serving, probe, report);
         for (RunningServer server : serving) {
-            new ServerCheck(server, report).run(probe, treeBytes);
+            new ServerCheck(server, settings.maxBufferBytes(), report).run(probe, treeBytes);
         }
         ServerCheck.reportUnobservable(serving, probe, report);
     }

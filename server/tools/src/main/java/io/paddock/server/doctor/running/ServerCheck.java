@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Checks one running server. The thresholds are those of the alerts in docs/operations/monitoring.md. */
-record ServerCheck(RunningServer server, Report report) {
+record ServerCheck(RunningServer server, int maxBufferBytes, Report report) {
 
     private static final double FSYNC_MS_MAX = 20;
 
@@ -137,7 +137,8 @@ record ServerCheck(RunningServer server, Report report) {
                     server.address(),
                     "The tree takes about " + SizeText.of(treeBytes) + " of a heap of " + SizeText.of(heapBytes)
                             + ". Paddock would limit it to " + SizeText.of(HeapNeed.treeLimit(heapBytes, 1)) + ".",
-                    "Set ZK_SERVER_HEAP=" + HeapNeed.megabytes(treeBytes, 1) + " or more. See docs/deploy/sizing.md.");
+                    "Set ZK_SERVER_HEAP=" + HeapNeed.megabytes(treeBytes, 1, maxBufferBytes)
+                            + " or more. See docs/deploy/sizing.md.");
         }
     }
 

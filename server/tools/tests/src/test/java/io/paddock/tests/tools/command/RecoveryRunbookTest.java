@@ -160,8 +160,7 @@ class RecoveryRunbookTest {
                 .replaceFirst("--since \\S+", "--since " + firstMatch("\"last_write\":\"([^\"]+)", preview));
         String[] arguments = Pattern.compile(" ")
                 .splitAsStream(listing)
-                .map(argument ->
-                        argument.replace("/var/lib/paddock", dataDir(3).toString()))
+                .map(argument -> argument.replace("/var/lib/paddock", dataDir(3).toString()))
                 .toArray(String[]::new);
         assertThat(InProcess.merged(Map.of(), arguments).expectExit(0))
                 .contains("/lost-write")

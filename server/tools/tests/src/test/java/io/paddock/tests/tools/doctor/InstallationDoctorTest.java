@@ -20,6 +20,9 @@ import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Machine;
+import io.paddock.testsupport.Op;
+import io.paddock.testsupport.RawClient;
+import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestAuthority;
@@ -501,6 +504,27 @@ class InstallationDoctorTest {
         assertThat(diagnosis.figure("treeBytes")).isCloseTo(data.tree().heapBytes(), within(100L));
         String advised = String.valueOf(diagnosis.figure("neededHeapBytes") >> 20);
         Diagnosis.of(Map.of("ZK_SERVER_HEAP", advised), "--json", config).assertHealthy();
+    }
+
+    @Test
+    void theAdvisedHeapHoldsAWriteThatJuteMaxbufferPermits() throws Exception {
+        int maxBufferBytes = 12 << 20;
+        String flag = "-Djute.maxbuffer=" + maxBufferBytes;
+        Path config = config();
+        Diagnosis diagnosis = Diagnosis.of(Map.of("ZK_SERVER_HEAP", "64", "SERVER_JVMFLAGS", flag), "--json", config);
+        diagnosis.assertFinds("warning heap jute.maxbuffer");
+        String advised = String.valueOf(diagnosis.figure("neededHeapBytes") >> 20);
+        Diagnosis.of(Map.of("ZK_SERVER_HEAP", advised, "SERVER_JVMFLAGS", flag), "--json", config)
+                .assertHealthy();
+
+        try (ServerProcess server = ServerSetup.of(
+                                Installation.paddock(), Files.createDirectory(directory.resolve("server")))
+                        .property("jute.maxbuffer", Integer.toString(maxBufferBytes))
+                        .jvm("-Xmx" + advised + "m")
+                        .start();
+                RawClient client = RawClient.session(server.port())) {
+            client.ok(Op.CREATE, Requests.create("/large", new byte[maxBufferBytes - 1024], 0));
+        }
     }
 
     @Test
