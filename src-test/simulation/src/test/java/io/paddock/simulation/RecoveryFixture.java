@@ -21,9 +21,10 @@ abstract class RecoveryFixture {
     List<SimPeer> peers;
     SimSnapshot backup;
     SessionScope scope = SessionScope.GLOBAL;
+    Variant variant = Variant.WAITS_FOR_ALL_VOTERS;
 
     void start(int voters, int observers, long epoch) throws IOException {
-        stage = Stage.of(Members.majority(voters, observers), 0, Variant.WAITS_FOR_ALL_VOTERS);
+        stage = Stage.of(Members.majority(voters, observers), 0, variant);
         stage.simulation().world().workload().useSessionScope(scope);
         disaster = new Disaster(stage);
         peers = List.copyOf(stage.simulation().peers().values());

@@ -52,6 +52,7 @@ class RecoveryJoinScenarioTest extends RecoveryFixture {
 
     @Test
     void emptyMachinesStartNoEmptyEnsembleAfterACrashAtEveryStep() throws IOException {
+        variant = Variant.USUAL; // Two of three new servers start without the third.
         boolean finished = false;
         for (int step = 0; !finished; step++) {
             start(3, 0, 1);
@@ -76,7 +77,7 @@ class RecoveryJoinScenarioTest extends RecoveryFixture {
             for (int step = 0; !finished; step++) {
                 start(3, 0, 1);
                 recoverOutOfReach(voters);
-                stage.peer(2).replaceMachine(USUAL);
+                replaceSecondMachine();
                 finished = disaster.joinOnce(stage.peer(2), stage.peer(1), false, step);
                 stage.peer(1).crash();
                 requireNoLeaderAmong(2, 3);
@@ -99,7 +100,7 @@ class RecoveryJoinScenarioTest extends RecoveryFixture {
             requireAllRecovered();
             stage.peer(3).crash();
             assertThat(disaster.tryLock(stage.leaderOf(1, 2))).isPositive();
-            stage.peer(2).replaceMachine(USUAL);
+            replaceSecondMachine();
             finished = disaster.joinOnce(stage.peer(2), stage.peer(1), false, step);
             stage.peer(1).crash();
             requireNoLeaderAmong(2, 3);
@@ -120,7 +121,7 @@ class RecoveryJoinScenarioTest extends RecoveryFixture {
             recover(1, List.of(1L, 2L));
             restartWith(stage.peer(1).ensemble(), 1, 2);
             disaster.requireRecovered(peers.subList(0, 2));
-            stage.peer(2).replaceMachine(USUAL);
+            replaceSecondMachine();
             finished = disaster.joinOnce(stage.peer(2), stage.peer(1), false, step);
             stage.peer(1).crash();
             requireNoLeaderAmong(2, 3);
@@ -129,6 +130,12 @@ class RecoveryJoinScenarioTest extends RecoveryFixture {
             assertThat(join(2, 1, false) && join(3, 1, false)).isTrue();
             requireAllRecovered();
         }
+    }
+
+    /** Server 2 gets the worst empty machine: {@code paddock init} has run there without an ID, so it would vote at once. */
+    private void replaceSecondMachine() {
+        stage.peer(2).replaceMachine(USUAL);
+        stage.peer(2).storage().initialize();
     }
 
     @Test

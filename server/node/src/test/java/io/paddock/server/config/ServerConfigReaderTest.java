@@ -132,7 +132,7 @@ class ServerConfigReaderTest {
             nio.numSelectorThreads=0          | WARN  | numSelectorThreads must be at least 1; using the default
             nio.numSelectorThreads=many       | WARN  | This is not a whole number in range; the default 0 is used
             watchManagerName=a.B              | WARN  | Custom watch managers are not supported; using the built-in watch manager
-            metricsProvider.className=a.B     | ERROR | Custom metrics providers are not supported; using the default provider
+            metricsProvider.className=a.B     | ERROR | Custom metrics providers are not supported; using the default provider instead of a.B
             metricsProvider.httpPort=x        | WARN  | This is not a whole number in range; the default 7000 is used
             metricsProvider.exportJvmInfo=no  | WARN  | This is not a boolean; using false
             connectionDropIncrease=often      | WARN  | This is not a number; using the default 0.02
