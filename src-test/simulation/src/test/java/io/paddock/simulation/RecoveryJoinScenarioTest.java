@@ -132,6 +132,22 @@ class RecoveryJoinScenarioTest extends RecoveryFixture {
         }
     }
 
+    /** Otherwise {@code db.autocreate=false} would withhold the vote that every leader needs. */
+    @Test
+    void onlyAnEmptyMachineThatEveryQuorumNeedsIsDeclaredNew() throws IOException {
+        for (List<Long> voters : List.of(ALL, List.of(1L, 2L))) {
+            loseEnsemble();
+            recover(1, voters);
+            restartWith(stage.peer(1).ensemble(), 1, 2, 3);
+            requireAllRecovered();
+            stage.peer(2).replaceMachine(USUAL);
+            assertThat(join(2, 1, false)).isTrue();
+
+            assertThat(stage.peer(2).storage().isInitialized()).isEqualTo(voters.size() == 2);
+            requireAllRecovered();
+        }
+    }
+
     /** Server 2 gets the worst empty machine: {@code paddock init} has run there without an ID, so it would vote at once. */
     private void replaceSecondMachine() {
         stage.peer(2).replaceMachine(USUAL);

@@ -162,6 +162,10 @@ final class SimStorage {
         }
     }
 
+    boolean isInitialized() {
+        return disk.exists(DIRECTORY.resolveSibling("initialize"));
+    }
+
     boolean hasIdFile() {
         return disk.exists(DIRECTORY.resolveSibling("myid"));
     }

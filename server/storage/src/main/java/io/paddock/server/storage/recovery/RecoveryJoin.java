@@ -186,6 +186,10 @@ public final class RecoveryJoin {
             QuorumRecovery.MemberWriter writer)
             throws IOException {
         List<Path> folders = apply(disk, sid, source, effect, members, writer);
+        if (needsEmptyVote(sid, source, members)) {
+            // With db.autocreate=false, only this marker lets an empty server vote.
+            TextFiles.replace(disk, directories.snapshots().resolveSibling("initialize"), "");
+        }
         TextFiles.replace(disk, directories.snapshots().resolveSibling("myid"), sid + "\n");
         return folders;
     }
