@@ -1,6 +1,11 @@
 package io.paddock.server.command.recover;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.command.terminal.Terminal;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.storage.recovery.RecoveredState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +38,28 @@ final class RecoverOutput {
     /** Sets a field of the JSON object. The value may be null. */
     void field(String name, Object value) {
         fields.put(name, value);
+    }
+
+    /** @param data null if this server has none */
+    void addDataFields(RecoveredState data) {
+        field("last_zxid", data == null ? null : Zxid.toHex(data.lastZxid()));
+        field(
+                "last_write",
+                data == null || data.newestTimeMs() == 0
+                        ? null
+                        : Instant.ofEpochMilli(data.newestTimeMs()).toString());
+    }
+
+    void printMembers(Ensemble members) {
+        field("voters", members.voters());
+        field("members", EnsembleText.linesWithoutVersion(members));
+        println("The new members:");
+        EnsembleText.linesWithoutVersion(members).forEach(line -> println("  " + line));
+    }
+
+    static String describeLastZxid(RecoveredState data) {
+        return "This server's data ends at zxid " + Zxid.toHex(data.lastZxid())
+                + (data.newestTimeMs() == 0 ? "" : ", written " + Instant.ofEpochMilli(data.newestTimeMs())) + ".";
     }
 
     void finish(String nextStep) {

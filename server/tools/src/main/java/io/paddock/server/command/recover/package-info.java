@@ -1,6 +1,6 @@
 /**
  * {@code paddock recover} restores service after a permanent loss of quorum. It queries the other servers, shows the plan, and writes the
- * configuration. {@code QuorumRecovery} changes the data files.
+ * configuration. {@code QuorumRecovery}, {@code RecoveryJoin} and {@code RecoveryEnd} change the data files.
  *
  * <p><b>Owner:</b> the main thread. <b>Uses:</b> {@code command.servers}, {@code command.terminal}, {@code config}, {@code storage}.
  */
