@@ -9,9 +9,11 @@ import io.paddock.server.admin.ActivityView.RequestSummary;
 import io.paddock.server.admin.ActivityView.Sample;
 import io.paddock.server.admin.ActivityView.Slow;
 import io.paddock.server.admin.ActivityView.Totals;
+import io.paddock.server.admin.http.ActivityFields;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ActivityTest {
@@ -56,6 +58,20 @@ class ActivityTest {
         assertThat(activity().paths(Measure.REQUESTS, 9))
                 .extracting(group -> group.name() + (group.below() ? "/* " : " ") + group.requests())
                 .containsExactly("/users/* 100.0", "/config 50.0");
+    }
+
+    @Test
+    void theFilterForHiddenPathsCoversEveryKindOfRequest() {
+        RequestSummary secret = asked(new InetSocketAddress("10.0.0.1", 5000), 1, "/private/secret");
+        ActivityView all = new ActivityView(
+                List.of(new Sample(Measure.REQUESTS, 1, secret)),
+                List.of(new Slow(secret, 70, 1200, 0)),
+                List.of(secret),
+                Totals.NONE);
+
+        Map<String, Object> fields = ActivityFields.of(all.withPaths(Path::parent), Map.of());
+        assertThat(fields.toString()).doesNotContain("secret");
+        assertThat(fields.get("no_auth_requests").toString()).contains("path=/private, below_path=true");
     }
 
     @Test

@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the client activity of one event loop for operators: the slow requests, those that failed with {@code NoAuth}, and samples of the last minute's requests. There are
- * three sets of samples, one for each {@link Measure}: request count, bytes and latency. Recording a request costs a few additions, and
- * memory is bounded regardless of the load. Owned by the loop.
+ * Records the client activity of one event loop for operators: the slow requests, those that failed with {@code NoAuth}, and samples of the
+ * last minute's requests. There are three sets of samples, one for each {@link Measure}: request count, bytes and latency. Recording a
+ * request costs a few additions, and memory is bounded regardless of the load. Owned by the loop.
  */
 final class LoopActivity {
 
