@@ -100,11 +100,21 @@ class Containers:
 
     def replace(self, server, **changes):
         """Starts a new container on the server's volumes."""
+        self._make("run -d", server, changes)
+
+    def join(self, block, server, survivor, **changes):
+        """Replaces a lost container, and runs the manual's block that joins and starts it."""
+        self._make("create", server, changes)
+        status = self.adapt("docker exec zk1 paddock status", survivor)
+        eventually("the survivor to ask for the join", lambda: "recover --join" in self._ns.sh(status, check=False))
+        self._ns.sh(self.adapt(manual.adapt(block, {"zk1:2181": self.ADDRESSES[survivor - 1], "zk2": "zk1"}), server))
+
+    def _make(self, command, server, changes):
         self.configure(server, **changes)
         name = f"{self._ns.name}-{server}"
         self._ns.sh(f"{self.engine} stop -t 60 {name} && {self.engine} rm -v {name}", check=False)
         self._ns.sh(
-            f"{self.engine} run -d --name {name} --network container:{self.client} --no-healthcheck --env-file {name}.env"
+            f"{self.engine} {command} --name {name} --network container:{self.client} --no-healthcheck --env-file {name}.env"
             f" -v {name}-data:/data -v {name}-datalog:/datalog {self._ns.images.current}"
         )
 
@@ -138,7 +148,7 @@ def entrypoint(ns):
     containers.destroy(2, 3)
     ns.sh(containers.adapt(block, 1))
     for server in (2, 3):
-        containers.replace(server)
+        containers.join(blocks[HEADING, 2], server, 1)
     locks.ask("recovered")
     containers.await_three_voters()
     locks.ask("hold")
@@ -154,7 +164,7 @@ def entrypoint(ns):
     containers.replace(2, **variables)
     locks.ask("recovered")
     for server in (1, 3):
-        containers.replace(server, **variables)
+        containers.join(blocks[HEADING, 2], server, 2, **variables)
     locks.ask("verify", *servers)
     for server in (1, 3, 2):
         containers.replace(server)
