@@ -8,11 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.Zxid;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
 import io.paddock.server.replica.context.SessionScope;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.Revalidation;
 import io.paddock.simulation.BusyLinks.Conditions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -373,32 +377,73 @@ class SlowLinkScenarioTest {
     }
 
     @Test
-    void reconnectsAtOneLearnerStayInOrder() {
-        startWithBacklogFromZooKeeper();
-        ClientSession writer = clients.connect(2);
-        ClientSession reader = clients.connect(2);
-        writer.send(set(B));
-        stage.pass(20);
-        for (ClientSession client : List.of(writer, reader)) {
-            client.abandon();
-            client.connect(stage.peer(2), 0);
-            stage.pass(20);
+    void aReconnectDoesNotWaitForTheHeldReconnectOfAnotherSession() {
+        for (long writerSid : List.of(2L, 3L)) {
+            for (long readerSid : List.of(2L, 3L)) {
+                startWithBacklogFromZooKeeper();
+                ClientSession reader = clients.connect(2);
+                ClientSession writer = abandonWithHeldWrite(writerSid);
+                writer.connect(stage.peer(writerSid), 0);
+                stage.pass(20);
+                assertThat(msUntil(() -> clients.move(reader, readerSid))).isLessThan(600);
+                assertThat(writer.isEstablished()).isFalse();
+                stage.await("the writer has its session", writer::isEstablished);
+            }
         }
-        stage.await("both have their sessions", () -> writer.isEstablished() && reader.isEstablished());
+    }
+
+    @Test
+    void reconnectsAtAnOlderLearnerStayInOrder() {
+        Stranger learner = startWithOlderLearner();
+        ClientSession reader = clients.connect(3);
+        reader.abandon();
+        revalidate(learner, abandonWithHeldWrite(3));
+        revalidate(learner, reader);
+        stage.pass(SOON_MS);
+        assertThat(learner.last(PacketType.REVALIDATE)).isNull();
+        stage.await("the last response is for the reader", () -> wasLastRevalidated(learner, reader));
     }
 
     @Test
     void aReconnectDoesNotWaitForAHeldReconnectAtAnotherServer() {
-        startWithBacklogFromZooKeeper();
-        ClientSession writer = clients.connect(3);
-        ClientSession reader = clients.connect(2);
+        Stranger learner = startWithOlderLearner();
+        ClientSession reader = clients.connect(3);
+        reader.abandon();
+        abandonWithHeldWrite(3).connect(stage.peer(1), 0);
+        stage.pass(20);
+        revalidate(learner, reader);
+        stage.pass(600);
+        assertThat(wasLastRevalidated(learner, reader)).isTrue();
+    }
+
+    private ClientSession abandonWithHeldWrite(long sid) {
+        ClientSession writer = clients.connect(sid);
         writer.send(set(B));
         stage.pass(20);
         writer.abandon();
-        writer.connect(stage.peer(3), 0);
-        stage.pass(20);
-        assertThat(msUntil(() -> clients.move(reader, 2))).isLessThan(600);
-        assertThat(writer.isEstablished()).isFalse();
+        return writer;
+    }
+
+    private Stranger startWithOlderLearner() {
+        startWithZooKeeper();
+        stage.peer(2).kill("an older release takes its place");
+        Stranger learner = stage.stranger(2);
+        learner.joins(stage, 3);
+        learner.has(stage.peer(3).logged(), 1);
+        learner.send(PacketType.ACK, Zxid.of(1, 0));
+        stage.await("UPTODATE", () -> learner.last(PacketType.UP_TO_DATE) != null);
+        sendBacklogFromZooKeeper();
+        return learner;
+    }
+
+    private static void revalidate(Stranger learner, ClientSession client) {
+        byte[] question = new Revalidation.Question(client.id(), 30_000).toBytes();
+        learner.send(PacketType.REVALIDATE, Revalidation.ACCEPTS_EARLY_ANSWER, question);
+    }
+
+    private static boolean wasLastRevalidated(Stranger learner, ClientSession client) {
+        QuorumPacket response = learner.last(PacketType.REVALIDATE);
+        return response != null && Revalidation.Answer.read(response.data()).sessionId() == client.id();
     }
 
     @Test
@@ -482,11 +527,19 @@ class SlowLinkScenarioTest {
         clients.network().limitLinksOf(3, SLOW);
     }
 
-    /** Server 1 forwards its writes without a limit, so the leader holds them. */
     private void startWithBacklogFromZooKeeper() {
+        startWithZooKeeper();
+        sendBacklogFromZooKeeper();
+    }
+
+    private void startWithZooKeeper() {
         Stage mixed = stageOf(3, 0);
         mixed.peer(1).space().imitateZooKeeper();
         start(mixed);
+    }
+
+    /** Server 1 forwards its writes without a limit, so the leader holds them. */
+    private void sendBacklogFromZooKeeper() {
         clients.network().limit(3, 1, SLOW);
         clients.network().limit(3, 2, SLOW);
         sendBacklog(clients.connect(1));

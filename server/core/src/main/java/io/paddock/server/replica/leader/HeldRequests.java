@@ -21,8 +21,10 @@ final class HeldRequests {
         ORDERED,
         /** Goes first. */
         NEW_SESSION,
-        /** Goes first, but not before a request of its session, or an earlier reconnect at its server: a learner matches the responses by order. */
-        RECONNECT
+        /** Goes first, but not before a request of its session. */
+        RECONNECT,
+        /** Also stays behind the earlier ones of this kind from its server, which may match the responses by order. */
+        RECONNECT_IN_ORDER
     }
 
     /**
@@ -61,10 +63,9 @@ final class HeldRequests {
     }
 
     private boolean goesFirst(Request request) {
-        return request.kind == Kind.NEW_SESSION
-                || (request.kind == Kind.RECONNECT
-                        && !reconnectsByLink.containsKey(request.link)
-                        && !bytesBySession.containsKey(request.sessionId));
+        boolean mayOvertake = request.kind == Kind.RECONNECT
+                || (request.kind == Kind.RECONNECT_IN_ORDER && !reconnectsByLink.containsKey(request.link));
+        return request.kind == Kind.NEW_SESSION || (mayOvertake && !bytesBySession.containsKey(request.sessionId));
     }
 
     private boolean mayRun(Request request) {
@@ -85,7 +86,7 @@ final class HeldRequests {
     private void count(Request request, int sign) {
         add(bytesByLink, request.link, sign * request.bytes);
         add(bytesBySession, request.sessionId, sign * request.bytes);
-        if (request.kind == Kind.RECONNECT) {
+        if (request.kind == Kind.RECONNECT_IN_ORDER) {
             add(reconnectsByLink, request.link, sign);
         }
     }

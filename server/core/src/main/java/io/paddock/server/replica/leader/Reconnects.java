@@ -55,7 +55,7 @@ final class Reconnects {
     private final StepTime time;
     private final LongSupplier logDelayMs;
     /**
-     * The waiting reconnects by the ID of the learner's connection. They are kept in order, because a learner matches responses to its
+     * The waiting reconnects by the ID of the learner's connection. They are kept in order, because a learner may match responses to its
      * requests by their order.
      */
     private final Map<Long, ArrayDeque<Reconnect>> waiting = new LinkedHashMap<>();

@@ -272,7 +272,8 @@ public final class ServingAsLeader implements Serving {
     private void onRevalidation(long link, QuorumPacket packet) {
         Revalidation.Question question = Revalidation.Question.read(packet.data());
         touched(question.sessionId(), time.nowMs(), link); // The rest may be held.
-        submit(Kind.RECONNECT, link, question.sessionId(), packet, () -> {
+        boolean anyOrder = packet.zxid() == Revalidation.ACCEPTS_ANY_ORDER;
+        submit(anyOrder ? Kind.RECONNECT : Kind.RECONNECT_IN_ORDER, link, question.sessionId(), packet, () -> {
             boolean valid = sequencer
                     .sessions()
                     .resume(
@@ -290,7 +291,7 @@ public final class ServingAsLeader implements Serving {
                         link,
                         question.sessionId(),
                         question.timeoutMs(),
-                        packet.zxid() == Revalidation.ACCEPTS_EARLY_ANSWER,
+                        anyOrder || packet.zxid() == Revalidation.ACCEPTS_EARLY_ANSWER,
                         respond);
             } else {
                 reconnects.answerInOrder(link, () -> respond.accept(SessionMarker.NO_TOKEN));

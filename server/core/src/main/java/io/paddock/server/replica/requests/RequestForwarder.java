@@ -11,6 +11,7 @@ import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import io.paddock.server.zab.wire.Revalidation;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 
 /**
  * Encodes what a learner passes on to its leader, and knows who waits for the answers to syncs and revalidations. It belongs to one link and ends
@@ -80,10 +81,11 @@ final class RequestForwarder {
         return keeperMulti ? ForwardedRequest.KEEPER_MULTI : request.type().code();
     }
 
-    QuorumPacket resume(Resumption resumption, boolean usesMarkers) {
+    QuorumPacket resume(Resumption resumption, boolean usesMarkers, boolean leaderTakesProbes) {
         resumes.add(resumption);
         byte[] question = new Revalidation.Question(resumption.sessionId(), resumption.timeoutMs()).toBytes();
-        return QuorumPacket.of(PacketType.REVALIDATE, usesMarkers ? Revalidation.ACCEPTS_EARLY_ANSWER : -1, question);
+        long accepts = leaderTakesProbes ? Revalidation.ACCEPTS_ANY_ORDER : Revalidation.ACCEPTS_EARLY_ANSWER;
+        return QuorumPacket.of(PacketType.REVALIDATE, usesMarkers ? accepts : -1, question);
     }
 
     QuorumPacket sync(WriteRequest request, boolean ofSessionOnly) {
@@ -100,13 +102,17 @@ final class RequestForwarder {
         resumes.add(asker);
     }
 
-    /** Who waits for this answer: a {@link Resumption}, an observer, or null for nobody. */
+    /** Removes and returns the session's oldest question: a {@link Resumption} or an {@link OfObserver}. Returns null if there is none. */
     WriteRequest.Origin revalidated(Revalidation.Answer answer) {
-        WriteRequest.Origin oldest = resumes.peek();
-        boolean matches = oldest instanceof Resumption own
-                ? own.sessionId() == answer.sessionId()
-                : oldest instanceof OfObserver observer && observer.sessionId() == answer.sessionId();
-        return matches ? resumes.remove() : null;
+        for (Iterator<WriteRequest.Origin> oldestFirst = resumes.iterator(); oldestFirst.hasNext(); ) {
+            WriteRequest.Origin asker = oldestFirst.next();
+            long sessionId = asker instanceof Resumption own ? own.sessionId() : ((OfObserver) asker).sessionId();
+            if (sessionId == answer.sessionId()) {
+                oldestFirst.remove();
+                return asker;
+            }
+        }
+        return null;
     }
 
     /** Who asked first; null if nobody did. */

@@ -39,6 +39,7 @@ public final class ServingAsLearner implements Serving {
     private final ForwardingWindow window;
     private final boolean leaderIsOurs;
     private final boolean usesMarkers;
+    private final boolean leaderTakesProbes;
     private final boolean leaderTakesEarlierActivity;
 
     private final boolean acceptsExtensions;
@@ -71,6 +72,7 @@ public final class ServingAsLearner implements Serving {
         this.forwarded = new RequestForwarder(role.link());
         this.leaderIsOurs = role.leaderIsOurs();
         this.usesMarkers = role.leadership() != null;
+        this.leaderTakesProbes = role.leaderTakesProbes();
         this.leaderTakesEarlierActivity = role.leaderTakesEarlierActivity();
 
         this.acceptsExtensions = role.leaderAcceptsExtensions();
@@ -93,7 +95,7 @@ public final class ServingAsLearner implements Serving {
         long id = resumption.sessionId();
         owners.put(id, resumption.attachment().connection());
         heard.resumed(id, resumption.timeoutMs(), sessions.get(id));
-        send(forwarded.resume(resumption, usesMarkers));
+        send(forwarded.resume(resumption, usesMarkers, leaderTakesProbes));
         if (!usesMarkers) {
             // Such a leader answers at once. The sync waits for the session's earlier writes.
             sync(new WriteRequest(resumption, id, 0, OpCode.SYNC, new Sync(Path.ROOT), List.of()));

@@ -9,6 +9,9 @@ public final class Revalidation {
     /** In the zxid of a question: the learner waits for the session marker by itself, so the answer may precede that commit. */
     public static final long ACCEPTS_EARLY_ANSWER = -2;
 
+    /** Like {@link #ACCEPTS_EARLY_ANSWER}, and the answer may also overtake those for other sessions. Only for a leader that takes probes. */
+    public static final long ACCEPTS_ANY_ORDER = -3;
+
     private Revalidation() {}
 
     /** Does this session still live? */
