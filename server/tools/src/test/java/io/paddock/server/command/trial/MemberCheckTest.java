@@ -3,6 +3,7 @@ package io.paddock.server.command.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.doctor.report.ReportJson;
 import io.paddock.server.doctor.report.ReportText;
 import io.paddock.server.ensemble.EnsembleText;
 import java.io.IOException;
@@ -69,6 +70,22 @@ class MemberCheckTest {
         assertThat(check("", "", SERVERS.replace("3=127.0.0.1", "3=" + UNKNOWN_HOST))
                         .fails())
                 .isTrue();
+    }
+
+    @Test
+    void theFindingsShowNoSecretOfTheMember() throws Exception {
+        MemberCheck check = check("""
+                secureClientPort=2281
+                ssl.keyStore.location=/member/missing.p12
+                ssl.keyStore.password=hunter2
+                ssl.trustStore.pasword=hunter2
+                metricsProvider.ssl.keyStore.pasword=hunter2
+                """, "-Dzookeeper.DigestAuthenticationProvider.superDigest=hunter2");
+
+        assertThat(check.fails()).isTrue();
+        assertThat(String.join(" ", ReportText.entries(check.report())) + ReportJson.of(check.report()))
+                .contains("ssl.trustStore.pasword")
+                .doesNotContain("hunter2");
     }
 
     @Test
