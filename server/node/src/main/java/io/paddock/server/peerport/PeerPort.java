@@ -19,6 +19,7 @@ import io.paddock.server.peerport.transport.PeerEvents;
 import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.peerport.transport.PeerPortOptions;
 import io.paddock.server.peerport.transport.PeerTls;
+import io.paddock.server.peerport.transport.Retransmission;
 import io.paddock.server.peerport.transport.Sockets;
 import io.paddock.server.storage.transfer.SnapshotIntake;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -77,8 +78,9 @@ public final class PeerPort implements AutoCloseable {
             LongSupplier clockMs) {
         catchUps = new CatchUpHelpers(options.observerSyncBytesMax());
         int limitTicks = Math.max(options.initLimit(), options.syncLimit());
-        sockets =
-                new Sockets(loop, options.tcpKeepAlive(), Math.multiplyExact(options.tickMs(), limitTicks), tls, wires);
+        Retransmission retransmission =
+                new Retransmission(Math.multiplyExact(options.tickMs(), limitTicks), options.leaderTimeoutMs());
+        sockets = new Sockets(loop, options.tcpKeepAlive(), retransmission, tls, wires);
         MemberNames memberNames = new MemberNames(sockets.loop(), names, InetAddress::getAllByName);
         Dialler dialler = new Dialler(sockets, sockets.dialler(), memberNames);
         SaslStepRunner loginHelpers = new SaslStepRunner(sockets, logins);

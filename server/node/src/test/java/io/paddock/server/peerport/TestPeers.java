@@ -148,6 +148,7 @@ public final class TestPeers implements AutoCloseable {
                         2_000,
                         10,
                         5,
+                        1_000,
                         cnxTimeoutMs,
                         listenOnAllIps,
                         false,

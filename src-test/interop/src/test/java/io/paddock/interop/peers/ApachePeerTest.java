@@ -88,7 +88,8 @@ class ApachePeerTest {
         driver.setDaemon(true);
         driver.start();
         PeerPort port = new PeerPort(
-                new PeerPortOptions(OURS, ensemble, 2_000, 10, 5, 0, false, false, 2 << 20, 0, 3, 64 << 20, 0, 0, null),
+                new PeerPortOptions(
+                        OURS, ensemble, 2_000, 10, 5, 1_000, 0, false, false, 2 << 20, 0, 3, 64 << 20, 0, 0, null),
                 loop,
                 told,
                 null,

@@ -9,6 +9,7 @@ import io.paddock.server.ensemble.Ensemble;
  * @param tickMs {@code tickTime}
  * @param initLimit ticks, as configured
  * @param syncLimit ticks, as configured
+ * @param leaderTimeoutMs {@code paddock.leaderSilenceMs}
  * @param cnxTimeoutMs what connecting may take ({@code cnxTimeout}; the default if that is not positive); TLS and a login behind it have the default at least
  * @param quorumListenOnAllIps listen on the wildcard address ({@code quorumListenOnAllIPs})
  * @param tcpKeepAlive keep-alive on all connections between servers ({@code tcpKeepAlive})
@@ -29,6 +30,7 @@ public record PeerPortOptions(
         int tickMs,
         int initLimit,
         int syncLimit,
+        long leaderTimeoutMs,
         int cnxTimeoutMs,
         boolean quorumListenOnAllIps,
         boolean tcpKeepAlive,

@@ -11,7 +11,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -24,13 +23,9 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What happens on the loop of all connections between servers, and how its sockets are set. Any thread may use it. */
 public final class Sockets {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Sockets.class);
 
     /** What may have been handed to a socket that does not take it; the rest waits where it is shared by all links. */
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 1 << 20);
@@ -48,25 +43,23 @@ public final class Sockets {
     private final EventLoop loop;
     private final boolean epoll;
     private final boolean keepAlive;
-    private final int unackedMsMax;
+    private final Retransmission retransmission;
 
     /** Null for none. */
     private final PeerTls tls;
 
     private final Consumer<Channel> wires;
 
-    /**
-     * @param unackedMsMax a connection whose other end does not confirm what was sent breaks after so long, where possible
-     * @param wires is given each connection before anything is read of it
-     */
-    public Sockets(PeerLoop peerLoop, boolean keepAlive, int unackedMsMax, PeerTls tls, Consumer<Channel> wires) {
+    /** @param wires is given each connection before anything is read of it */
+    public Sockets(
+            PeerLoop peerLoop, boolean keepAlive, Retransmission retransmission, PeerTls tls, Consumer<Channel> wires) {
         this.wires = wires;
         this.tls = tls;
         this.peerLoop = peerLoop;
         this.loop = peerLoop.loop();
         this.epoll = peerLoop.isEpoll();
         this.keepAlive = keepAlive;
-        this.unackedMsMax = unackedMsMax;
+        this.retransmission = retransmission;
     }
 
     public EventLoop loop() {
@@ -183,22 +176,13 @@ public final class Sockets {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                limitUnacked(channel);
+                if (epoll) {
+                    retransmission.applyTo(channel);
+                }
                 wires.accept(channel);
                 told.accept(channel);
             }
         };
-    }
-
-    /** Not as an option of the bootstrap, which closes a connection that cannot have it: some kernels that imitate Linux refuse it. */
-    private void limitUnacked(Channel channel) {
-        try {
-            if (epoll) {
-                channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, unackedMsMax);
-            }
-        } catch (ChannelException refused) {
-            LOG.debug("A connection goes without TCP_USER_TIMEOUT: {}", reason(refused));
-        }
     }
 
     public void close() {

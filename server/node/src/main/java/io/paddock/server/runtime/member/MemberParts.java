@@ -114,6 +114,7 @@ final class MemberParts {
                 config.sessions().tickMs(),
                 member.initLimit(),
                 member.syncLimit(),
+                member.leaderSilenceMs(),
                 member.connectMsMax(),
                 member.listenOnAllAddresses(),
                 member.keepAlive(),

@@ -14,6 +14,7 @@ import io.paddock.server.config.PeerSaslConfig;
 import io.paddock.server.peerport.TestPeers;
 import io.paddock.server.peerport.authentication.AuthPacket.Status;
 import io.paddock.server.peerport.transport.Dialler;
+import io.paddock.server.peerport.transport.Retransmission;
 import io.paddock.server.peerport.transport.Sockets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class OutgoingSaslHandlerTest {
 
-    private final Sockets sockets = new Sockets(TestPeers.drivenLoop("outgoing SASL"), false, 0, null, wire -> {});
+    private final Sockets sockets = new Sockets(
+            TestPeers.drivenLoop("outgoing SASL"), false, new Retransmission(20_000, 1_000), null, wire -> {});
     private final ExecutorService threads = Executors.newSingleThreadExecutor();
     private final BlockingQueue<AuthPacket> sent = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();

@@ -21,7 +21,8 @@ class DiallerTest {
 
     @Test
     void aDialWithoutAFreeDescriptorFailsOnTheLoop() {
-        Sockets sockets = new Sockets(TestPeers.drivenLoop("dialler"), false, 0, null, wire -> {});
+        Sockets sockets = new Sockets(
+                TestPeers.drivenLoop("dialler"), false, new Retransmission(20_000, 1_000), null, wire -> {});
         ChannelFactory<Channel> noSockets = () -> {
             throw new ChannelException(new IOException("Too many open files"));
         };

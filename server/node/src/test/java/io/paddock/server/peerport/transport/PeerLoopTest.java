@@ -66,7 +66,7 @@ class PeerLoopTest {
 
     @Test
     void whatWaitsForALookIsDoneBehindIt() throws InterruptedException {
-        Sockets sockets = new Sockets(loop, false, 1_000, null, wire -> {});
+        Sockets sockets = new Sockets(loop, false, new Retransmission(20_000, 1_000), null, wire -> {});
         long[] looks = {-1};
         asDriver(() -> {
             loop.run(0);

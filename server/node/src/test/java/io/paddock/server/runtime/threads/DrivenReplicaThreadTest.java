@@ -43,7 +43,8 @@ class DrivenReplicaThreadTest {
         Peer self = new Peer(SID, List.of(new Peer.Address("127.0.0.1", freePort(), electionPort)), true, null);
         Ensemble ensemble = Ensemble.majority(0, List.of(self));
         port = new PeerPort(
-                new PeerPortOptions(SID, ensemble, 2_000, 10, 5, 0, false, false, 2 << 20, 0, 3, 64 << 20, 0, 0, null),
+                new PeerPortOptions(
+                        SID, ensemble, 2_000, 10, 5, 1_000, 0, false, false, 2 << 20, 0, 3, 64 << 20, 0, 0, null),
                 loop,
                 new Told(),
                 null,
