@@ -2,6 +2,7 @@ package io.paddock.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.server.election.Notification;
@@ -353,6 +354,22 @@ class GraceScenarioTest {
         requireNoTrustAtExpiry(client);
     }
 
+    /** An older follower acknowledges nothing before it serves, so this reconfiguration would stop all writes until then. */
+    @Test
+    void aReconfigurationDoesNotCountOnAnOlderFollowerThatMustWait() {
+        startWithShortTick(2, 0, 1);
+        ClientSession operator = clients.newClient(30_000, ClientSession.SUPER);
+        clients.reconnect(operator, 2);
+        stage.pass(Grace.EXTRA_MS_MAX);
+        rollBack(3);
+        stage.pass(Grace.EXTRA_MS_MAX / 2);
+        Reconfig replaceFollower = new Reconfig(Members.line(3, true), "1", null, -1);
+        assertThat(resultOf(operator, replaceFollower)).isEqualTo(ErrorCode.NEW_CONFIG_NO_QUORUM.code());
+
+        stage.await("that the older server serves", stage.peer(3)::serves);
+        assertThat(resultOf(operator, replaceFollower)).isZero();
+    }
+
     @Test
     void aVoterThatCanLeadAloneGrantsNoGracePeriod() {
         startWithShortTick(1, 1, 0);
@@ -371,6 +388,13 @@ class GraceScenarioTest {
     private void startWithShortTick(int voters, int observers, int joiners) {
         stage = Stage.of(Members.majority(voters, observers), joiners, Variant.USUAL, ZabOptions.of(200, 50, 50));
         clients = new ClientStage(stage);
+    }
+
+    private int resultOf(ClientSession operator, Reconfig request) {
+        List<Integer> results = new ArrayList<>();
+        operator.send(request, response -> results.add(response.err()));
+        stage.await("a response", () -> !results.isEmpty());
+        return results.get(0);
     }
 
     private void rollBack(long sid) {

@@ -108,7 +108,7 @@ public final class LeaderGrace {
         }
     }
 
-    /** Returns false if the learner must not begin to serve yet. Its acknowledgements count meanwhile. */
+    /** Returns false if the learner must not begin to serve yet. It counts as a follower meanwhile. */
     public boolean admits(Learner learner, long nowMs) {
         if (!isOlderFollower(learner)) {
             return true;
@@ -118,6 +118,11 @@ public final class LeaderGrace {
             learner.heard(nowMs); // It waits for this leader, so it must not time out.
         }
         return !hasGranted;
+    }
+
+    /** Returns true while that follower is not admitted. Until it serves, it does not acknowledge new proposals. */
+    public boolean delays(long sid) {
+        return hasGranted && learners.follows(sid, LeaderGrace::isOlderFollower);
     }
 
     /** Returns false if these voters could elect an older leader too early, without any voter that would wait. */
