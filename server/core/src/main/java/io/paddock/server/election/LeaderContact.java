@@ -9,7 +9,10 @@ public enum LeaderContact {
     UNKNOWN,
     /** The sender's clients can write. */
     WORKS,
-    /** The sender receives nothing from its leader, but is not ready to leave the leader yet. */
+    /**
+     * The sender receives nothing from its leader, but is not ready to leave the leader yet. A voter that waits for its grace periods to end
+     * before it follows an older leader also sends this to that leader, instead of {@link #JOINING}, so that the leader responds once it serves.
+     */
     SILENT,
     /** The sender receives nothing from its leader, and is ready to leave the leader if a quorum does the same. */
     READY_TO_LEAVE,
