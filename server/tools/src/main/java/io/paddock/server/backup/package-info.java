@@ -17,6 +17,6 @@
  * transaction, byte for byte.
  *
  * <p><b>Owner:</b> the main thread of {@link BackupActions}; one such process at a time works on a folder. <b>Uses:</b> {@code storage},
- * {@code tree}, {@code txn}, {@code toolkit}, {@code common}, the shell's {@code output}.
+ * {@code tree}, {@code txn}, {@code export}, {@code toolkit}, {@code common}, the shell's {@code output}.
  */
 package io.paddock.server.backup;

@@ -7,6 +7,7 @@
  *
  * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code election}, {@code zab}, {@code ensemble}, {@code replica.context}.
  * <b>Rules:</b> hazards H17, H24, H31 and H53, and decision 0018. Only availability depends on this package: leaving a leader and closing a
- * connection are always safe.
+ * connection are always safe. The exception is that {@link FailoverPolicy} passes on the report of an older leader, which can end a
+ * voter's wait for grace periods (decision 0051).
  */
 package io.paddock.server.replica.failover;

@@ -6,9 +6,9 @@
  * operators' queries. The {@code core} module decides when clients are served.
  *
  * <p>{@link ServerMaintenance} transfers the leadership and closes client connections, for operators' commands and before a stop.
- * {@link Restoration} replaces all data with a snapshot.
+ * {@link Restoration} replaces all data with a snapshot. {@link ConfigReload} applies a changed configuration.
  *
  * <p><b>Owner:</b> the replica thread, unless a class says otherwise. <b>Uses:</b> {@code threads}, {@code history}, {@code clients},
- * {@code settings}.
+ * {@code settings}, {@code logging}.
  */
 package io.paddock.server.runtime.member;
