@@ -92,7 +92,7 @@ final class ImportedNumbers {
     void note(String path, Numbers wanted, Numbers current, List<Acl> acl) throws InterruptedException {
         boolean tooLow = isAbove(wanted.nextSequence(), current.nextSequence())
                 || isAbove(wanted.dataVersion(), current.dataVersion());
-        if (tooLow && !(client.chroot() + path + "/").startsWith("/zookeeper/")) {
+        if (tooLow && !Plan.isSystem(client.chroot() + path)) {
             supported = permissions.raisesVersions(path);
             targets.put(path, new Target(wanted, current, dryRun ? permissions.estimate(path, acl) : Acl.ALL));
         }
