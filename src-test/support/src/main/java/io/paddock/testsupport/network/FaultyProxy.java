@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -62,6 +63,8 @@ public final class FaultyProxy implements AutoCloseable {
 
     /** What happens when so many requests more have come. */
     private final AtomicInteger countdown = new AtomicInteger(-1);
+
+    private volatile Predicate<byte[]> isCounted = frame -> true;
 
     private volatile AtRequest atRequest = AtRequest.CUT_BEFORE;
     private volatile Runnable action = () -> {};
@@ -132,6 +135,11 @@ public final class FaultyProxy implements AutoCloseable {
         action = does;
         atRequest = AtRequest.ACT;
         countdown.set(count);
+    }
+
+    /** Makes the three methods above count only the requests with this op code. */
+    public void countOnly(int op) {
+        isCounted = frame -> frame.length >= 12 && ByteBuffer.wrap(frame).getInt(8) == op;
     }
 
     /** False if what was to happen at a request has not happened yet. */
@@ -229,7 +237,7 @@ public final class FaultyProxy implements AutoCloseable {
                 }
                 tap.onRequest(ByteBuffer.wrap(frame));
                 requests.incrementAndGet();
-                if (countdown.get() > 0 && countdown.decrementAndGet() == 0) {
+                if (countdown.get() > 0 && isCounted.test(frame) && countdown.decrementAndGet() == 0) {
                     if (atRequest == AtRequest.ACT) {
                         action.run();
                     } else {

@@ -15,8 +15,12 @@ final class Filter {
 
     private final BiPredicate<String, Stat> condition;
 
-    private Filter(BiPredicate<String, Stat> condition) {
+    /** The latest mtime that {@code --older} accepts. */
+    private final long oldUntilMs;
+
+    private Filter(BiPredicate<String, Stat> condition, long oldUntilMs) {
         this.condition = condition;
+        this.oldUntilMs = oldUntilMs;
     }
 
     /** Ages are counted from this moment, in ms since 1970. */
@@ -29,10 +33,6 @@ final class Filter {
             long owner = owner(in.value("owner"));
             all = all.and((path, stat) -> owner == 0 ? stat.ephemeralOwner() != 0 : stat.ephemeralOwner() == owner);
         }
-        if (in.has("older")) {
-            long beforeMs = nowMs - ageMs(in.value("older"));
-            all = all.and((path, stat) -> stat.mtime() <= beforeMs);
-        }
         if (in.has("newer")) {
             long afterMs = nowMs - ageMs(in.value("newer"));
             all = all.and((path, stat) -> stat.mtime() >= afterMs);
@@ -41,11 +41,16 @@ final class Filter {
             int bytes = in.number("larger", 0);
             all = all.and((path, stat) -> stat.dataLength() >= bytes);
         }
-        return new Filter(all);
+        return new Filter(all, in.has("older") ? nowMs - ageMs(in.value("older")) : Long.MAX_VALUE);
     }
 
     boolean matches(String path, Stat stat) {
-        return condition.test(path, stat);
+        return isOld(stat) && condition.test(path, stat);
+    }
+
+    /** Whether the znode itself passes {@code --older}, or that option is absent. */
+    boolean isOld(Stat stat) {
+        return stat.mtime() <= oldUntilMs;
     }
 
     private static BiPredicate<String, Stat> named(String glob) {

@@ -1,5 +1,6 @@
 package io.paddock.client.cli.subtree;
 
+import io.paddock.client.ChildPage;
 import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.NodeData;
@@ -53,6 +54,11 @@ public final class Walk<T> {
     private long leafBytes;
 
     private Progress progress = new Progress(null);
+
+    private boolean inPages;
+
+    /** The cursor of each znode that has more pages of children. */
+    private final Map<Step, ChildPage.Cursor> cursors = new HashMap<>();
 
     /** Of how many znodes the reader needs the data. */
     public enum DataUse {
@@ -137,6 +143,15 @@ public final class Walk<T> {
         return this;
     }
 
+    /**
+     * Makes the walk hold only one page of each listing, so that a znode may have any number of children. Siblings are then sorted only
+     * within a page, and a visitor can be refused a later page of a znode that it has visited.
+     */
+    Walk<T> inPages() {
+        inPages = true;
+        return this;
+    }
+
     /** Returns the window for further requests of the visitor. */
     public RequestWindow window() {
         return window;
@@ -177,6 +192,7 @@ public final class Walk<T> {
             if (!siblings.hasNext()) {
                 toCome.remove(); // Each entry keeps a znode to visit, so readAhead looks at a bounded number of
                 // entries.
+                pushNextPage(step.parent(), visitor, toCome);
             }
             try {
                 visit(step, ahead, visitor, toCome);
@@ -196,11 +212,44 @@ public final class Walk<T> {
         }
         progress.advance(1);
         if (!visitor.visit(step, read.node) || read.names.isEmpty()) {
+            cursors.remove(step);
             return;
         }
+        push(step, read.names, cursors.containsKey(step) ? new HashMap<>() : leaves(step, read.names.size()), toCome);
+    }
+
+    private void pushNextPage(Step parent, Visitor<T> visitor, Deque<Siblings<Read<T>>> toCome)
+            throws CommandFailure, InterruptedException {
+        ChildPage.Cursor cursor = cursors.remove(parent);
+        try {
+            List<String> names = cursor == null
+                    ? List.of()
+                    : readPage(parent, AHEAD_CHILDREN_MAX, cursor).names();
+            if (!names.isEmpty()) {
+                push(parent, names, new HashMap<>(), toCome);
+            }
+        } catch (RefusedException.NoNode e) {
+            // The parent is gone, and so are its other children.
+        } catch (RefusedException e) {
+            visitor.refused(parent, e);
+        }
+    }
+
+    /** Returns the next page that has names, or else the last page. The cursor is null for the first page. */
+    private Children readPage(Step step, int children, ChildPage.Cursor cursor) throws InterruptedException {
+        ChildPage page = client.blocking().await(window.page(step.path(), children, cursor));
+        while (page.names().isEmpty() && page.next() != null) {
+            page = client.blocking().await(window.page(step.path(), children, page.next()));
+        }
+        if (page.next() != null) {
+            cursors.put(step, page.next());
+        }
+        return new Children(page.names(), page.stat());
+    }
+
+    private void push(Step step, List<String> names, Map<String, Leaf> leaves, Deque<Siblings<Read<T>>> toCome) {
         int depth = step.depth() + 1;
-        Map<String, Leaf> leaves = leaves(step, read.names.size());
-        toCome.addFirst(new Siblings<>(step, read.names, path -> {
+        toCome.addFirst(new Siblings<>(step, names, path -> {
             Leaf leaf = leaves.remove(path.substring(path.lastIndexOf('/') + 1));
             if (leaf == null) {
                 return stat(path).thenCompose(stat -> readIfSmall(path, depth, stat, null));
@@ -243,6 +292,8 @@ public final class Walk<T> {
             children = new Children(List.of(), stat);
         } else if (watcher != null) {
             children = client.blocking().await(listAndWatch(path, stat));
+        } else if (inPages) {
+            children = readPage(step, stat.numChildren(), null);
         } else {
             children = AllChildren.of(client, window, path, stat.numChildren());
         }
