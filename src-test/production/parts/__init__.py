@@ -11,7 +11,7 @@ PARTS: list[Part] = [
     Part("refusals", refusals.only_the_super_user_is_admitted),
     Part("history", history.diffs, ("history",)),
     Part("deleted-by-mistake", history.deleted_by_mistake, ("history", "restore-subtree"), "deleted-by-mistake"),
-    Part("client-problems", clients.client_problems, ("session", "sessions"), "client-problems"),
+    Part("client-problems", clients.client_problems, ("session", "sessions", "lock"), "client-problems"),
     Part("drain", maintenance.drain, ("drain", "undrain")),
     Part("rebalance", maintenance.rebalance, ("transfer", "shed")),
     Part("reload", maintenance.reload, ("reload",)),

@@ -16,6 +16,8 @@ def client_problems(ensemble: Ensemble, runbook: Runbook) -> None:
     operator, server = ensemble["operator"], f"--server {ensemble.address('zk1')}"
     sessions = runbook.run(operator, "bin/paddock sessions", add=server)
     sessions.has(rf"(?:{ensemble['app'].address}.*{ensemble.security.acl_id('app')}[\s\S]*){{3}}")
+    holder = rf"^holds +lock .*{ensemble['app'].address}.*{ensemble.security.acl_id('app')}"
+    ensemble.paddock("lock /app/locks/ledger").has(holder)
 
     session = incidents.expire_session(ensemble, via="zk2")
     explanation = runbook.run(operator, "paddock session 0x", {"0x100000a2b3c0001": session}, server)

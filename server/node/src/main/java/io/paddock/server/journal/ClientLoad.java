@@ -4,6 +4,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * One connected session and the load that it puts on its server.
@@ -29,22 +33,63 @@ public record ClientLoad(
         long watches,
         long ephemerals) {
 
-    public static final Comparator<ClientLoad> BUSIEST_FIRST = Comparator.comparingDouble(ClientLoad::requestsPerSecond)
-            .thenComparingLong(ClientLoad::received)
-            .reversed();
+    /** What puts a session at the top of a listing. */
+    public enum Ranking {
+        REQUESTS,
+        WATCHES;
+
+        public String text() {
+            return JsonObject.nameOf(this);
+        }
+
+        /** Throws {@link IllegalArgumentException} for an unknown name. */
+        public static Ranking parse(String text) {
+            return Stream.of(values())
+                    .filter(ranking -> ranking.text().equals(text))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("The parameter by needs requests or watches"));
+        }
+
+        public Comparator<ClientLoad> order() {
+            return order(ClientLoad::watches, ClientLoad::requestsPerSecond, ClientLoad::received);
+        }
+
+        /** Returns the same order for another form of the figures. */
+        public <T> Comparator<T> order(
+                ToLongFunction<T> watches, ToDoubleFunction<T> requestsPerSecond, ToLongFunction<T> received) {
+            Comparator<T> load = Comparator.comparingDouble(requestsPerSecond).thenComparingLong(received);
+            return (this == WATCHES ? Comparator.comparingLong(watches).thenComparing(load) : load).reversed();
+        }
+    }
 
     /**
-     * The busiest clients of one server.
+     * Which sessions a listing has.
+     *
+     * @param sessions empty for any session
+     */
+    public record Query(int limit, Ranking ranking, Set<Long> sessions) {
+
+        /** The limit that lets every session through. */
+        public static final int ALL = Integer.MAX_VALUE;
+
+        public static Query busiest(int limit) {
+            return new Query(limit, Ranking.REQUESTS, Set.of());
+        }
+    }
+
+    /**
+     * The top clients of one server.
      *
      * @param total the number of all sessions connected to the server
      */
-    public record Listing(long serverId, long total, List<ClientLoad> sessions) {
+    public record Listing(long serverId, long total, Ranking ranking, List<ClientLoad> sessions) {
 
         /** Returns the fields of the AdminServer's response. */
         public Map<String, Object> fields() {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("server_id", serverId);
             fields.put("total", total);
+            fields.put("by", ranking.text());
             fields.put("sessions", sessions.stream().map(ClientLoad::fields).toList());
             return fields;
         }
@@ -56,6 +101,7 @@ public record ClientLoad(
         return new Listing(
                 json.number("server_id"),
                 json.number("total"),
+                json.has("by") ? Ranking.parse(json.text("by")) : Ranking.REQUESTS,
                 json.objects("sessions").stream().map(ClientLoad::read).toList());
     }
 

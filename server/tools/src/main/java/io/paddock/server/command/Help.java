@@ -16,14 +16,16 @@ final class Help {
 
     private static final List<Group> GROUPS = List.of(
             new Group(List.of("start", "stop", "restart", "run"), "Control this server; run stays in the foreground"),
-            new Group(List.of("sessions", "session"), "List the clients, or show why one session ended"),
+            new Group(
+                    List.of("sessions", "session", "lock"),
+                    "List the clients, show why a session ended, or who holds a lock"),
             new Group(List.of("drain", "undrain"), "Move all clients away for maintenance, or accept them again"),
             new Group(List.of("demo", "trial"), "Run three local servers, or observe a ZooKeeper ensemble"),
             new Group(List.of("log", "snapshot"), "Print, repair or compare data files"));
 
     /** The only commands that are suggested for a typo. The others delete data, or take a server or its clients out of service. */
     private static final String HARMLESS_COMMANDS =
-            "status|access|sessions?|history|inspect|doctor|shell|start|run|undrain|demo|trial|report|completion"
+            "status|access|sessions?|lock|history|inspect|doctor|shell|start|run|undrain|demo|trial|report|completion"
                     + "|member|backup|take|list|verify|export|log|snapshot|dump|summary|compare";
 
     private static final String DESTRUCTIVE_OPTIONS =

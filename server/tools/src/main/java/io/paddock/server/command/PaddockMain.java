@@ -14,6 +14,7 @@ import io.paddock.server.command.member.MemberCommand;
 import io.paddock.server.command.member.ReloadCommand;
 import io.paddock.server.command.recover.RecoverCommand;
 import io.paddock.server.command.scripts.ScriptCommands;
+import io.paddock.server.command.session.LockCommand;
 import io.paddock.server.command.session.SessionCommand;
 import io.paddock.server.command.session.SessionsCommand;
 import io.paddock.server.command.status.StatusCommand;
@@ -48,6 +49,7 @@ public final class PaddockMain {
             StatusCommand.class,
             SessionCommand.class,
             SessionsCommand.class,
+            LockCommand.class,
             AccessCommand.class,
             HistoryCommand.class,
             RestoreSubtreeCommand.class,

@@ -80,7 +80,11 @@ record EnsembleReports(
         return authorized(
                 consoleSession,
                 caller,
-                () -> queryAll("sessions?limit=" + limit, caller, ClientLoad::parse, () -> sessions.clients(limit))
+                () -> queryAll(
+                                "sessions?limit=" + limit,
+                                caller,
+                                ClientLoad::parse,
+                                () -> sessions.clients(ClientLoad.Query.busiest(limit)))
                         .thenApply(replies -> clients(replies, filter.toLowerCase(Locale.ROOT))));
     }
 

@@ -1,5 +1,7 @@
 package io.paddock.server.admin.sessions;
 
+import io.paddock.server.journal.ClientLoad.Query;
+import io.paddock.server.journal.ClientLoad.Ranking;
 import io.paddock.server.journal.Excerpt;
 import io.paddock.server.journal.SessionId;
 import java.util.List;
@@ -21,6 +23,10 @@ public final class SessionCommands {
     private SessionCommands() {}
 
     public static Map<String, Object> journal(SessionSource source, Map<String, List<String>> parameters) {
+        return source.excerpt(ids(parameters)).fields();
+    }
+
+    private static Set<Long> ids(Map<String, List<String>> parameters) {
         Set<Long> ids = parameters.getOrDefault("ids", List.of()).stream()
                 .flatMap(list -> Stream.of(list.split(",", -1)))
                 .map(SessionId::parse)
@@ -29,15 +35,26 @@ public final class SessionCommands {
             throw new IllegalArgumentException(
                     "The parameter ids needs 1 to " + Excerpt.SESSIONS_MAX + " session ids, separated by commas");
         }
-        return source.excerpt(ids).fields();
+        return ids;
     }
 
     public static Map<String, Object> clients(SessionSource source, Map<String, List<String>> parameters) {
-        List<String> values = parameters.getOrDefault("limit", List.of(Integer.toString(DEFAULT_LIMIT)));
-        int limit = values.size() == 1 && values.get(0).matches("[0-9]{1,5}") ? Integer.parseInt(values.get(0)) : 0;
-        if (limit < 1 || limit > LIMIT_MAX) {
-            throw new IllegalArgumentException("The parameter limit needs one number from 1 to " + LIMIT_MAX);
+        int limit = limit(String.join(",", parameters.getOrDefault("limit", List.of(Integer.toString(DEFAULT_LIMIT)))));
+        if (limit == 0) {
+            throw new IllegalArgumentException(
+                    "The parameter limit needs one number from 1 to " + LIMIT_MAX + ", or all");
         }
-        return source.clients(limit).fields();
+        Ranking ranking =
+                Ranking.parse(String.join(",", parameters.getOrDefault("by", List.of(Ranking.REQUESTS.text()))));
+        Set<Long> ids = parameters.containsKey("ids") ? ids(parameters) : Set.of();
+        return source.clients(new Query(limit, ranking, ids)).fields();
+    }
+
+    /** Parses a limit. Returns 0 if it is invalid. */
+    public static int limit(String text) {
+        if (text.equals("all")) {
+            return Query.ALL;
+        }
+        return text.matches("[0-9]{1,5}") && Integer.parseInt(text) <= LIMIT_MAX ? Integer.parseInt(text) : 0;
     }
 }

@@ -16,6 +16,6 @@ public interface SessionSource {
      */
     Excerpt excerpt(Set<Long> sessions);
 
-    /** Returns the connected sessions, the busiest first. */
-    ClientLoad.Listing clients(int limit);
+    /** Returns the connected sessions that the query asks for, in its order. */
+    ClientLoad.Listing clients(ClientLoad.Query query);
 }

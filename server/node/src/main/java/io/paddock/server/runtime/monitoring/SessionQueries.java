@@ -17,7 +17,6 @@ import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.ConnectionStats;
 import io.paddock.server.tree.Tree;
 import java.net.InetSocketAddress;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,8 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
             long sent,
             long outstanding,
             long latencyMsAvg,
-            long latencyMsMax) {}
+            long latencyMsMax,
+            long watches) {}
 
     @Override
     public Excerpt excerpt(Set<Long> sessions) {
@@ -79,7 +79,7 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
     }
 
     @Override
-    public ClientLoad.Listing clients(int limit) {
+    public ClientLoad.Listing clients(ClientLoad.Query query) {
         List<Row> all = state.shards(SessionQueries::rows).stream()
                 .flatMap(List::stream)
                 .toList();
@@ -87,10 +87,10 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
         Map<Long, Double> requests = perSecond(activity, Measure.REQUESTS);
         Map<Long, Double> bytes = perSecond(activity, Measure.BYTES);
         List<Row> busiest = all.stream()
-                .sorted(Comparator.comparingDouble((Row row) -> requests.getOrDefault(row.session, 0.0))
-                        .thenComparingLong(Row::received)
-                        .reversed())
-                .limit(limit)
+                .filter(row -> query.sessions().isEmpty() || query.sessions().contains(row.session))
+                .sorted(query.ranking()
+                        .order(Row::watches, row -> requests.getOrDefault(row.session, 0.0), Row::received))
+                .limit(query.limit())
                 .toList();
         Map<Long, SessionResources> holdings =
                 state.holdings(busiest.stream().map(Row::session).toList(), 0);
@@ -106,10 +106,10 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
                         row.outstanding,
                         row.latencyMsAvg,
                         row.latencyMsMax,
-                        holdings.get(row.session).watchCount(),
+                        row.watches,
                         holdings.get(row.session).ephemeralCount()))
                 .toList();
-        return new ClientLoad.Listing(serverId(), all.size(), loads);
+        return new ClientLoad.Listing(serverId(), all.size(), query.ranking(), loads);
     }
 
     private static List<Row> rows(SessionShard shard) {
@@ -127,7 +127,8 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
                             stats.sentCount(),
                             connection.requests().size(),
                             stats.latencyMsAverage(),
-                            stats.latencyMsMax());
+                            stats.latencyMsMax(),
+                            shard.watches().pathCountOf(connection));
                 })
                 .toList();
     }

@@ -4,15 +4,18 @@ import io.paddock.server.admin.status.StatusParser;
 import io.paddock.server.journal.ClientLoad;
 import io.paddock.server.journal.Excerpt;
 import io.paddock.server.journal.SessionId;
+import io.paddock.server.journal.SessionSummary;
 import io.paddock.server.journal.story.ServerReport;
 import io.paddock.server.remote.AdminClient;
 import io.paddock.server.remote.Member;
 import io.paddock.server.remote.Members;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -63,16 +66,33 @@ public final class JournalQueries {
     }
 
     private static TimedExcerpt search(AdminClient admin, List<Long> sessions) throws IOException {
-        Map<String, String> parameters =
-                Map.of("ids", sessions.stream().map(SessionId::text).collect(Collectors.joining(",")));
+        Map<String, String> parameters = Map.of("ids", ids(sessions));
         long sentMs = System.currentTimeMillis();
         InputStream body = admin.open("session_journal", parameters);
         long receivedMs = System.currentTimeMillis();
         return new TimedExcerpt(read(body, Excerpt::parse), sentMs, receivedMs);
     }
 
-    static ClientLoad.Listing clients(AdminClient admin, int limit) throws IOException {
-        return read(admin.open("sessions", Map.of("limit", Integer.toString(limit))), ClientLoad::parse);
+    /** Returns what the reachable journals say about up to {@link Excerpt#SESSIONS_MAX} sessions. */
+    static Map<Long, SessionSummary> summaries(Members members, List<Long> sessions) throws InterruptedException {
+        return SessionSummary.of(members.askAll(admin -> search(admin, sessions).excerpt).stream()
+                .map(Members.Result::value)
+                .filter(Objects::nonNull)
+                .toList());
+    }
+
+    static ClientLoad.Listing clients(AdminClient admin, ClientLoad.Query query) throws IOException {
+        Map<String, String> parameters = new LinkedHashMap<>();
+        parameters.put("limit", query.limit() == ClientLoad.Query.ALL ? "all" : Integer.toString(query.limit()));
+        parameters.put("by", query.ranking().text());
+        if (!query.sessions().isEmpty()) {
+            parameters.put("ids", ids(query.sessions()));
+        }
+        return read(admin.open("sessions", parameters), ClientLoad::parse);
+    }
+
+    private static String ids(Collection<Long> sessions) {
+        return sessions.stream().map(SessionId::text).collect(Collectors.joining(","));
     }
 
     private static <T> T read(InputStream response, Function<byte[], T> parser) throws IOException {

@@ -180,6 +180,38 @@ class SessionJournalTest {
     }
 
     @Test
+    void sessionsAreRankedByWatchesBeforeTheLimitApplies() throws Exception {
+        try (ServerProcess server = awaitAdminServer(paddock().start());
+                RawClient watching = RawClient.session(server.port());
+                RawClient busy = RawClient.session(server.port())) {
+            for (int i = 0; i < 300; i++) {
+                busy.ok(Op.EXISTS, Requests.read("/", true));
+            }
+            watching.call(Op.EXISTS, Requests.read("/a", true));
+            watching.call(Op.EXISTS, Requests.read("/b", true));
+            String address = server.connectString();
+
+            JsonNode top = Run.paddock("sessions", "--by", "watches", "--limit", "1", "--json", "-s", address)
+                    .json();
+            assertThat(top.findValuesAsText("session"))
+                    .containsExactly(SessionId.text(watching.session().id()));
+            assertThat(top.at("/sessions/0/watch_count").asInt()).isEqualTo(2);
+            assertThat(Run.paddock("sessions", "--limit", "all", "--json", "-s", address)
+                            .json()
+                            .findValuesAsText("session"))
+                    .containsExactly(
+                            SessionId.text(busy.session().id()),
+                            SessionId.text(watching.session().id()));
+            for (String wrong : List.of("--limit 0", "--limit many", "--by age", "--by watches --paths")) {
+                assertThat(Run.paddock(("sessions -s " + address + " " + wrong).split(" "))
+                                .exitCode())
+                        .as(wrong)
+                        .isEqualTo(2);
+            }
+        }
+    }
+
+    @Test
     void aCustomProvidersIdentityIsRecorded() throws IOException {
         long id;
         try (TestServer server = TestServer.start(
@@ -222,6 +254,9 @@ class SessionJournalTest {
             assertThat(row.get("address").asText()).startsWith("127.0.0.1:");
             assertThat(row.get("packets_received").asInt()).isEqualTo(2);
             assertThat(row.get("identities").isNull()).isTrue();
+            Run byWatches = Run.paddock("sessions", "--by", "watches", "--server", zooKeeper.connectString());
+            assertThat(byWatches.exitCode()).isEqualTo(3);
+            assertThat(byWatches.err()).contains("counts no watches");
             Run story = Run.session(closed, zooKeeper.connectString());
             assertThat(story.exitCode()).isOne();
             assertThat(story.err()).contains("runs ZooKeeper");

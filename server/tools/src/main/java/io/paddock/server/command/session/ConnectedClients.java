@@ -1,0 +1,101 @@
+package io.paddock.server.command.session;
+
+import io.paddock.server.admin.verdict.Parallel;
+import io.paddock.server.journal.ClientLoad;
+import io.paddock.server.journal.ClientLoad.Query;
+import io.paddock.server.journal.ClientLoad.Ranking;
+import io.paddock.server.remote.Member;
+import io.paddock.server.remote.Members;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The clients of all servers, as far as each server shows them to the caller.
+ *
+ * @param rows unsorted; a server may return more than the query asks for
+ * @param total the number of sessions on the servers that have listed theirs
+ * @param problems one for each server that has returned less than it supports, or less than the query needs
+ */
+record ConnectedClients(List<Row> rows, long total, long serversListed, List<String> problems) {
+
+    private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(30);
+
+    record Row(String server, ClientLoad load, boolean isFromCons) {
+
+        /** Returns the value, or null if the row comes from {@code cons}, which does not report it. */
+        <T> T unlessCons(T value) {
+            return isFromCons ? null : value;
+        }
+    }
+
+    /** The rows are null if the server has listed nothing. The problem may be null. */
+    private record Response(Member member, long total, List<Row> rows, String problem) {}
+
+    static ConnectedClients ask(Members members, Query query) throws InterruptedException {
+        List<Response> responses = Parallel.map(
+                members.list(),
+                RESPONSE_LIMIT,
+                member -> ask(members, member, query),
+                (member, failure) -> new Response(member, 0, null, failure.getMessage()));
+        List<Response> listed =
+                responses.stream().filter(response -> response.rows != null).toList();
+        return new ConnectedClients(
+                listed.stream().flatMap(response -> response.rows.stream()).toList(),
+                listed.stream().mapToLong(Response::total).sum(),
+                listed.size(),
+                responses.stream()
+                        .filter(response -> response.problem != null)
+                        .map(response -> response.member.name() + ": " + response.problem)
+                        .toList());
+    }
+
+    private static Response ask(Members members, Member member, Query query) throws IOException {
+        try {
+            ClientLoad.Listing listing = JournalQueries.clients(members.admin(member), query);
+            // An older release ignores the parameters by and ids.
+            boolean ignoresQuery = listing.ranking() != query.ranking()
+                    || (!query.sessions().isEmpty() && listing.sessions().size() == query.limit());
+            String problem =
+                    ignoresQuery && listing.total() > listing.sessions().size()
+                            ? "Its release lists only the busiest sessions. Upgrade the server."
+                            : null;
+            return new Response(member, listing.total(), rows(member, listing.sessions(), false), problem);
+        } catch (IOException failure) {
+            boolean isZooKeeper = member.isServing() && !member.status().isPaddock();
+            List<ClientLoad> loads;
+            try {
+                loads = askCons(members, member);
+            } catch (IOException consFailure) {
+                throw isZooKeeper
+                        ? new IOException(consFailure.getMessage()
+                                + " Add cons to 4lw.commands.whitelist, or pass the AdminServer's URL to --server.")
+                        : failure;
+            }
+            String problem = null;
+            if (!isZooKeeper) {
+                problem = "Showing only what cons gives. " + failure.getMessage();
+            } else if (query.ranking() == Ranking.WATCHES) {
+                problem = "The server runs ZooKeeper, whose cons counts no watches.";
+            }
+            return new Response(member, loads.size(), rows(member, loads, true), problem);
+        }
+    }
+
+    private static List<Row> rows(Member member, List<ClientLoad> loads, boolean isFromCons) {
+        return loads.stream()
+                .map(load -> new Row(member.name(), load, isFromCons))
+                .toList();
+    }
+
+    private static List<ClientLoad> askCons(Members members, Member member) throws IOException {
+        if (member.url() != null) {
+            return ConsListing.fromJson(members.admin(member).get("connections", Map.of()), System.currentTimeMillis());
+        } else if (!member.isServing()) {
+            throw new IOException("The server is not serving.");
+        }
+        return ConsListing.fromText(
+                members.settings().probe().ask(member.address(), "cons"), System.currentTimeMillis());
+    }
+}
