@@ -5,7 +5,6 @@ import static io.paddock.client.cli.subtree.CleanupCounts.sequenceCounter;
 import io.paddock.client.Client;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.RefusedException;
-import io.paddock.client.SessionListener;
 import io.paddock.client.Transaction;
 import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.output.Output;
@@ -22,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +29,8 @@ import java.util.stream.Stream;
  * <p>The server refuses a delete if the znode has a new data version or a child. It cannot tell that a znode was deleted and created again,
  * so this class checks that directly before each write, after any pause. If the connection breaks between the check and the response, the command
  * ends, because a repeated delete could hit a new znode.
+ *
+ * <p>One transaction is in flight while the walk fills the next batch. Its result is known before that batch is checked.
  *
  * <p>Owned by the command's thread.
  */
@@ -44,6 +44,7 @@ final class CheckedDeletes implements AutoCloseable {
 
     private final Client client;
     private final RequestWindow window;
+    private final ReconnectGuard guard;
     private final Output output;
     private final CleanupCounts counts;
     private final int znodesPerSecond;
@@ -53,9 +54,15 @@ final class CheckedDeletes implements AutoCloseable {
     private long batchBytes;
     private long nextBatchNanos = System.nanoTime();
 
+    private record Commit(List<Znode> znodes, CompletableFuture<?> response) {}
+
+    /** The transaction whose result is not counted yet, or null. */
+    private Commit inFlight;
+
     CheckedDeletes(Client client, Output output, CleanupCounts counts, int znodesPerSecond) {
         this.client = client;
         this.window = new RequestWindow(client);
+        this.guard = new ReconnectGuard(client);
         this.output = output;
         this.counts = counts;
         this.znodesPerSecond = znodesPerSecond;
@@ -66,7 +73,7 @@ final class CheckedDeletes implements AutoCloseable {
     void add(Znode znode) throws InterruptedException {
         long bytes = bytesOf(znode);
         if (batch.size() == batchZnodesMax || batchBytes + bytes > BATCH_BYTES_MAX) {
-            flush();
+            sendBatch();
         }
         batch.add(znode);
         batchBytes += bytes;
@@ -76,35 +83,49 @@ final class CheckedDeletes implements AutoCloseable {
         return RequestWindow.bytesOf(client.chroot() + znode.path(), 0);
     }
 
-    void flush() throws InterruptedException {
+    /** Returns when each added znode is counted. */
+    void finish() throws InterruptedException {
+        sendBatch();
+        awaitCommit();
+    }
+
+    private void sendBatch() throws InterruptedException {
         if (batch.isEmpty()) {
             return;
         }
+        awaitCommit();
         TimeUnit.NANOSECONDS.sleep(nextBatchNanos - System.nanoTime());
         nextBatchNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(batch.size()) / znodesPerSecond;
-        CompletableFuture<Void> disconnected = new CompletableFuture<>();
-        SessionListener listener = state -> {
-            if (!state.isConnected()) {
-                disconnected.complete(null);
-            }
-        };
-        client.addListener(listener);
-        try {
-            List<Znode> znodes = unchanged(batch);
-            if (znodes.size() <= 1) {
-                deleteEach(znodes, disconnected);
-            } else if (!tryDeleteAll(znodes, disconnected)) {
-                deleteEach(unchanged(znodes), disconnected);
-            }
-        } catch (CancellationException e) {
-            throw new MayHaveHappenedException(
-                    ErrorCode.CONNECTION_LOSS, OpCode.DELETE, batch.get(0).path(), "the connection broke");
-        } finally {
-            client.removeListener(listener);
-            disconnected.complete(null); // After Ctrl-C, no write may stay in the client's queue.
-        }
+        List<Znode> znodes = unchanged(batch);
         batch.clear();
         batchBytes = 0;
+        if (znodes.size() <= 1) {
+            deleteEach(znodes);
+            return;
+        }
+        Transaction transaction = new Transaction();
+        znodes.forEach(znode -> transaction.delete(znode.path(), znode.stat().version()));
+        inFlight = new Commit(znodes, guard.send(() -> client.commit(transaction)));
+        counts.unanswered = znodes.size();
+    }
+
+    private void awaitCommit() throws InterruptedException {
+        if (inFlight != null) {
+            List<Znode> znodes = inFlight.znodes;
+            boolean isApplied = refusalOf(inFlight.response, znodes.get(0)) == null;
+            countCommit(isApplied);
+            if (!isApplied) {
+                deleteEach(unchanged(znodes));
+            }
+        }
+    }
+
+    private void countCommit(boolean isApplied) {
+        if (isApplied) {
+            inFlight.znodes.forEach(counts::countDeleted);
+        }
+        counts.unanswered = 0;
+        inFlight = null;
     }
 
     /**
@@ -112,9 +133,13 @@ final class CheckedDeletes implements AutoCloseable {
      * covers them all. Any other znode needs its own stat.
      */
     private List<Znode> unchanged(List<Znode> znodes) throws InterruptedException {
-        client.blocking().sync(znodes.get(0).parent().path()); // A follower may be behind the leader.
+        guard.reset();
+        // A follower may be behind the leader. It serves the stats after the sync, so they need not wait for its
+        // response.
+        CompletableFuture<?> sync = client.sync(znodes.get(0).parent().path());
         Map<Znode, Found> parents =
                 look(znodes.stream().filter(CheckedDeletes::isLeaf).map(Znode::parent));
+        client.blocking().await(sync);
         Map<Znode, Found> own =
                 look(znodes.stream().filter(znode -> !isLeaf(znode) || !vouches(znode.parent(), parents)));
         List<Znode> unchanged = new ArrayList<>();
@@ -174,52 +199,31 @@ final class CheckedDeletes implements AutoCloseable {
         }
     }
 
-    private boolean tryDeleteAll(List<Znode> znodes, CompletableFuture<Void> disconnected) throws InterruptedException {
-        Transaction transaction = new Transaction();
-        znodes.forEach(znode -> transaction.delete(znode.path(), znode.stat().version()));
-        counts.unanswered = znodes.size();
-        boolean deleted = refusalOf(sendOnce(() -> client.commit(transaction), disconnected)) == null;
-        counts.unanswered = 0;
-        if (deleted) {
-            znodes.forEach(counts::countDeleted);
-        }
-        return deleted;
-    }
-
-    private void deleteEach(List<Znode> znodes, CompletableFuture<Void> disconnected) throws InterruptedException {
+    private void deleteEach(List<Znode> znodes) throws InterruptedException {
         List<CompletableFuture<Void>> responses = znodes.stream()
                 .map(znode -> window.send(
                         bytesOf(znode),
-                        () -> sendOnce(
-                                () -> client.delete(znode.path(), znode.stat().version()), disconnected)))
+                        () -> guard.send(
+                                () -> client.delete(znode.path(), znode.stat().version()))))
                 .toList();
         counts.unanswered = znodes.size();
         for (int i = 0; i < znodes.size(); i++) {
-            RefusedException refusal = refusalOf(responses.get(i));
+            RefusedException refusal = refusalOf(responses.get(i), znodes.get(i));
             counts.unanswered--;
             count(znodes.get(i), refusal);
         }
     }
 
-    /** The client would send an unexecuted write again after a reconnect, when the check is out of date. It drops a cancelled one. */
-    @SuppressWarnings("FutureReturnValueIgnored") // Cancelling cannot fail.
-    private static <T> CompletableFuture<T> sendOnce(
-            Supplier<CompletableFuture<T>> write, CompletableFuture<Void> disconnected) {
-        if (disconnected.isDone()) {
-            throw new CancellationException();
-        }
-        CompletableFuture<T> response = write.get();
-        disconnected.thenRun(() -> response.cancel(false));
-        return response;
-    }
-
     /** Returns null if the write has succeeded. */
-    private RefusedException refusalOf(CompletableFuture<?> write) throws InterruptedException {
+    private RefusedException refusalOf(CompletableFuture<?> write, Znode first) throws InterruptedException {
         try {
             client.blocking().await(write);
             return null;
         } catch (RefusedException refusal) {
             return refusal;
+        } catch (CancellationException e) {
+            throw new MayHaveHappenedException(
+                    ErrorCode.CONNECTION_LOSS, OpCode.DELETE, first.path(), "the connection broke");
         }
     }
 
@@ -240,8 +244,13 @@ final class CheckedDeletes implements AutoCloseable {
         }
     }
 
+    /** If the walk has failed, the last transaction may have succeeded meanwhile. */
     @Override
     public void close() {
         window.close();
+        guard.close();
+        if (inFlight != null && inFlight.response.isDone() && !inFlight.response.isCompletedExceptionally()) {
+            countCommit(true);
+        }
     }
 }

@@ -19,21 +19,21 @@ final class Cleanup {
     private final Invocation in;
     private final Client client;
     private final Filter filter;
+    private final int znodesPerSecond;
     private final boolean dryRun;
     private final Output output;
     private final Walk<Children> walk;
     private final CleanupCounts counts;
-    private final CheckedDeletes deletes;
 
     Cleanup(Invocation in, Filter filter, int znodesPerSecond, boolean dryRun) {
         this.in = in;
         this.client = in.client();
         this.filter = filter;
+        this.znodesPerSecond = znodesPerSecond;
         this.dryRun = dryRun;
         this.output = dryRun ? in.pagedOutput() : in.output();
         this.walk = Walk.ofChildren(client).inPages();
         this.counts = new CleanupCounts(dryRun);
-        this.deletes = new CheckedDeletes(client, output, counts, znodesPerSecond);
     }
 
     void run() throws CommandFailure, InterruptedException {
@@ -48,10 +48,14 @@ final class Cleanup {
         });
         walk.showing(dryRun ? in.unlessPiped(progress) : progress);
         boolean complete = false;
-        try (deletes) {
-            new ChildrenFirst(output, unreadable, step -> step.depth() == 1 && isSystem(step.path()), this::decide)
+        try (CheckedDeletes deletes = new CheckedDeletes(client, output, counts, znodesPerSecond)) {
+            new ChildrenFirst(
+                            output,
+                            unreadable,
+                            step -> step.depth() == 1 && isSystem(step.path()),
+                            znode -> decide(znode, deletes))
                     .run(walk, root);
-            deletes.flush();
+            deletes.finish();
             complete = !output.isBroken();
         } finally {
             // After a failure or Ctrl-C, the user still needs to know what is gone.
@@ -73,7 +77,7 @@ final class Cleanup {
         return (client.chroot() + path + "/").startsWith(SYSTEM + "/");
     }
 
-    private void decide(Znode znode) throws InterruptedException {
+    private void decide(Znode znode, CheckedDeletes deletes) throws InterruptedException {
         String path = znode.path();
         if (znode.parent() == null || !filter.matches(path, znode.stat())) {
             znode.blockParent();

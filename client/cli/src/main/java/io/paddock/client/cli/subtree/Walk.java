@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -41,6 +42,9 @@ public final class Walk<T> {
 
     private static final int LEAF_OVERHEAD_BYTES = 200;
 
+    /** Only so many nested znodes with {@link LaterPages} read stats ahead, because each keeps two pages of them. */
+    private static final int STATS_AHEAD_PARENTS_MAX = 8;
+
     private final Client client;
     private final RequestWindow window;
     private final Reader<T> reader;
@@ -57,8 +61,8 @@ public final class Walk<T> {
 
     private boolean inPages;
 
-    /** The cursor of each znode that has more pages of children. */
-    private final Map<Step, ChildPage.Cursor> cursors = new HashMap<>();
+    /** Has an entry for each znode whose children need several pages, until the last child's turn. */
+    private final Map<Step, LaterPages> laterPages = new HashMap<>();
 
     /** Of how many znodes the reader needs the data. */
     public enum DataUse {
@@ -144,7 +148,7 @@ public final class Walk<T> {
     }
 
     /**
-     * Makes the walk hold only one page of each listing, so that a znode may have any number of children. Siblings are then sorted only
+     * Makes the walk hold only a few pages of each listing, so that a znode may have any number of children. Siblings are then sorted only
      * within a page, and a visitor can be refused a later page of a znode that it has visited.
      */
     Walk<T> inPages() {
@@ -171,7 +175,12 @@ public final class Walk<T> {
     private void visitAll(Step root, Visitor<T> visitor) throws CommandFailure, InterruptedException {
         Deque<Siblings<Read<T>>> toCome = new ArrayDeque<>();
         try {
-            visit(root, stat(root.path()).thenApply(stat -> new Read<>(stat, null, null)), visitor, toCome);
+            String path = root.path();
+            visit(
+                    root,
+                    window.stat(path).thenApply(stat -> new Read<>(existing(stat, path), null, null)),
+                    visitor,
+                    toCome);
         } catch (RefusedException e) {
             if (e instanceof RefusedException.NoNode) {
                 throw e;
@@ -211,22 +220,22 @@ public final class Walk<T> {
             read = readInTurn(step, read.stat);
         }
         progress.advance(1);
-        if (!visitor.visit(step, read.node) || read.names.isEmpty()) {
-            cursors.remove(step);
-            return;
+        if (!visitor.visit(step, read.node)) {
+            laterPages.remove(step);
+        } else if (!read.names.isEmpty()) {
+            push(step, read.names, toCome);
         }
-        push(step, read.names, cursors.containsKey(step) ? new HashMap<>() : leaves(step, read.names.size()), toCome);
     }
 
     private void pushNextPage(Step parent, Visitor<T> visitor, Deque<Siblings<Read<T>>> toCome)
             throws CommandFailure, InterruptedException {
-        ChildPage.Cursor cursor = cursors.remove(parent);
+        LaterPages pages = laterPages.remove(parent);
         try {
-            List<String> names = cursor == null
-                    ? List.of()
-                    : readPage(parent, AHEAD_CHILDREN_MAX, cursor).names();
-            if (!names.isEmpty()) {
-                push(parent, names, new HashMap<>(), toCome);
+            LaterPages.Page page = pages == null ? null : pages.next();
+            if (page != null) {
+                laterPages.put(parent, pages);
+                toCome.addFirst(new Siblings<>(
+                        parent, page.names(), path -> readAfter(page.stats().take(), path, parent.depth() + 1)));
             }
         } catch (RefusedException.NoNode e) {
             // The parent is gone, and so are its other children.
@@ -235,34 +244,35 @@ public final class Walk<T> {
         }
     }
 
-    /** Returns the next page that has names, or else the last page. The cursor is null for the first page. */
-    private Children readPage(Step step, int children, ChildPage.Cursor cursor) throws InterruptedException {
-        ChildPage page = client.blocking().await(window.page(step.path(), children, cursor));
-        while (page.names().isEmpty() && page.next() != null) {
-            page = client.blocking().await(window.page(step.path(), children, page.next()));
-        }
+    /** The first page has a name unless it is the last page. */
+    private Children readFirstPage(Step step, int children) throws InterruptedException {
+        ChildPage page = client.blocking().await(window.page(step.path(), children, null));
         if (page.next() != null) {
-            cursors.put(step, page.next());
+            laterPages.put(
+                    step, new LaterPages(client, window, step, page, laterPages.size() < STATS_AHEAD_PARENTS_MAX));
         }
         return new Children(page.names(), page.stat());
     }
 
-    private void push(Step step, List<String> names, Map<String, Leaf> leaves, Deque<Siblings<Read<T>>> toCome) {
+    private void push(Step step, List<String> names, Deque<Siblings<Read<T>>> toCome) throws InterruptedException {
         int depth = step.depth() + 1;
+        Map<String, Leaf> leaves = laterPages.containsKey(step) ? new HashMap<>() : leaves(step, names.size());
         toCome.addFirst(new Siblings<>(step, names, path -> {
             Leaf leaf = leaves.remove(path.substring(path.lastIndexOf('/') + 1));
             if (leaf == null) {
-                return stat(path).thenCompose(stat -> readIfSmall(path, depth, stat, null));
+                return readAfter(window.stat(path), path, depth);
             }
             leafBytes -= leaf.heapBytes();
             return readIfSmall(path, depth, leaf.stat, leaf.data);
         }));
     }
 
-    private CompletableFuture<Stat> stat(String path) {
-        return window.stat(path)
-                .thenApply(stat ->
-                        stat.orElseThrow(() -> RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.EXISTS, path)));
+    private CompletableFuture<Read<T>> readAfter(CompletableFuture<Optional<Stat>> stat, String path, int depth) {
+        return stat.thenCompose(found -> readIfSmall(path, depth, existing(found, path), null));
+    }
+
+    private static Stat existing(Optional<Stat> stat, String path) {
+        return stat.orElseThrow(() -> RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.EXISTS, path));
     }
 
     private boolean isListed(int depth, Stat stat) {
@@ -293,7 +303,7 @@ public final class Walk<T> {
         } else if (watcher != null) {
             children = client.blocking().await(listAndWatch(path, stat));
         } else if (inPages) {
-            children = readPage(step, stat.numChildren(), null);
+            children = readFirstPage(step, stat.numChildren());
         } else {
             children = AllChildren.of(client, window, path, stat.numChildren());
         }

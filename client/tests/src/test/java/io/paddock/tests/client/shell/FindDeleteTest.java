@@ -307,6 +307,57 @@ class FindDeleteTest {
         assertThat(tree("/wide")).containsExactlyInAnyOrderElementsOf(kept);
     }
 
+    @Test
+    void childrenThatAppearDuringTheCommandDoNotProlongIt() throws Exception {
+        createMany("/old", 3_500);
+        proxy.countOnly(Op.EXISTS);
+        proxy.beforeRequest(2, unchecked(() -> createMany("/new", 1_000))); // The first page is already listed.
+
+        assertThat(summary(run(DELETE_ALL)).get("deleted").asInt()).isEqualTo(3_500);
+        assertThat(zk.getChildren("/").names()).hasSize(1_000).allMatch(name -> name.startsWith("new"));
+    }
+
+    @Test
+    void aStatThatWasReadAheadDoesNotJustifyADelete() throws Exception {
+        createMany("/n", 3_000);
+        zk.setAcl("/n2997", AccessList.empty().anyone(Acl.ADMIN).toList(), -1);
+        before(Op.SYNC, () -> {
+            zk.delete("/n2998", -1);
+            zk.create(NewNode.ephemeral("/n2998"));
+            zk.setData("/n2500", new byte[1], -1);
+            zk.delete("/n2999", -1);
+        });
+
+        ShellOutcome outcome = run("find / --older 0s --delete");
+
+        assertThat(outcome.out()).startsWith("Deleted 2996 znodes.");
+        assertThat(outcome.err()).contains("Insufficient permission : /n2997");
+        assertThat(zk.getChildren("/").names()).containsExactlyInAnyOrder("n2500", "n2997", "n2998");
+    }
+
+    @Test
+    void aRefusedTransactionKeepsAParentOfTheNextBatch() throws Exception {
+        create("/p", "/p/a", "/p/b", "/q");
+        before(Op.MULTI, () -> zk.setData("/p/b", new byte[1], -1));
+
+        JsonNode summary = summary(run(DELETE_ALL + " --rate 20"));
+
+        assertThat(tree("/")).containsExactly("/p", "/p/b");
+        assertThat(List.of("deleted", "keptChanged", "keptParents", "unanswered"))
+                .map(field -> summary.get(field).asInt())
+                .containsExactly(2, 1, 1, 0);
+    }
+
+    private void createMany(String prefix, int count) throws InterruptedException {
+        for (int from = 0; from < count; from += 500) {
+            Transaction creates = new Transaction();
+            for (int i = from; i < from + 500; i++) {
+                creates.create(NewNode.persistent(prefix + i));
+            }
+            zk.commit(creates);
+        }
+    }
+
     private interface Change {
         void run() throws InterruptedException;
     }
