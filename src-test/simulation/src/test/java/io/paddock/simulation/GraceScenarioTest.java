@@ -371,6 +371,19 @@ class GraceScenarioTest {
     }
 
     @Test
+    void aLeaderStepsDownIfItsQuorumNeedsAnOlderFollowerThatMustWait() {
+        startWithShortTick(3, 0, 0);
+        stage.pass(Grace.EXTRA_MS_MAX);
+        rollBack(1);
+        stage.pass(Grace.EXTRA_MS_MAX / 4);
+        assertThat(stage.peer(1).serves()).isFalse();
+
+        stage.peer(2).kill("test");
+        stage.pass(Grace.EXTRA_MS_MAX / 2);
+        assertThat(stage.peer(1).serves()).isTrue();
+    }
+
+    @Test
     void aVoterThatCanLeadAloneGrantsNoGracePeriod() {
         startWithShortTick(1, 1, 0);
         ClientSession client = busyClientAt(2);

@@ -553,9 +553,9 @@ public final class Leading implements EnsembleRole {
         return syncs.waiting();
     }
 
-    /** Whether this leader and the followers that have caught up form one of these quorums, and can acknowledge a proposal now. */
+    /** Whether this leader and the followers that have caught up form one of these quorums. */
     public boolean hasQuorum(Quorums quorums) {
-        return quorums.isQuorum(sid -> broadcast.isInSync(sid) && !grace.delays(sid));
+        return quorums.isQuorum(broadcast::isInSync);
     }
 
     /** True if the connected followers are a quorum only with this leader. If they are silent, probably no other server can do better. */

@@ -147,10 +147,14 @@ public final class Broadcast {
         return proposalQuorums.isQuorum(this::isInSync, sid -> ackedZxidOfAnyLearner(sid) > 0);
     }
 
-    /** Whether the given server is this leader, or a follower that has caught up. */
+    /** Whether the given server is this leader, or a follower that has caught up and acknowledges proposals. */
     public boolean isInSync(long sid) {
-        return sid == self.sid()
-                || learners.follows(sid, learner -> learner.phase().compareTo(Learner.Phase.SYNCHRONIZED) >= 0);
+        return sid == self.sid() || learners.follows(sid, Broadcast::acknowledges);
+    }
+
+    private static boolean acknowledges(Learner follower) {
+        return follower.phase().compareTo(Learner.Phase.SYNCHRONIZED) >= 0
+                && !follower.grace().isWaiting();
     }
 
     /** Returns the zxid up to which a voter has everything on disk; 0 if it does not follow. */

@@ -30,6 +30,13 @@ public final class LeaderGrace {
         private GraceState sent = GraceState.BOUND;
         /** A response to a later PING than this one proves that the learner is bound. */
         private long lastUnboundPing;
+
+        private boolean isWaiting;
+
+        /** True while an older follower may not serve. It acknowledges no new proposal until then, so it is part of no quorum. */
+        boolean isWaiting() {
+            return isWaiting;
+        }
     }
 
     private final Self self;
@@ -108,21 +115,17 @@ public final class LeaderGrace {
         }
     }
 
-    /** Returns false if the learner must not begin to serve yet. It counts as a follower meanwhile. */
+    /** Returns false if the learner must not begin to serve yet. */
     public boolean admits(Learner learner, long nowMs) {
         if (!isOlderFollower(learner)) {
             return true;
         }
         observe(learner, nowMs);
+        learner.grace().isWaiting = hasGranted;
         if (hasGranted) {
             learner.heard(nowMs); // It waits for this leader, so it must not time out.
         }
         return !hasGranted;
-    }
-
-    /** Returns true while that follower is not admitted. Until it serves, it does not acknowledge new proposals. */
-    public boolean delays(long sid) {
-        return hasGranted && learners.follows(sid, LeaderGrace::isOlderFollower);
     }
 
     /** Returns false if these voters could elect an older leader too early, without any voter that would wait. */
