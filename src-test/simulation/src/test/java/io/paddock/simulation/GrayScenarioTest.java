@@ -505,6 +505,20 @@ class GrayScenarioTest {
         }
     }
 
+    /** L6 lets each pause cost a heartbeat interval, so the session has aged by at most 38 of its 40 s. */
+    @Test
+    void eachPauseOfTheLeaderCostsASessionAtMostAHeartbeatInterval() {
+        start(3, 0);
+        ClientSession client = clients.connect(3, 40_000);
+        client.disconnect();
+        long costMs = clients.world().zabOptions().pingMs() + 50;
+        for (long agedMs = costMs; agedMs <= 38_000; agedMs += costMs) {
+            stage.peer(3).pause(450);
+            stage.pass(450 + 50);
+        }
+        assertThat(stage.peer(3).tree().sessions()).containsKey(client.id());
+    }
+
     /** The network works for too short a time between the two outages for the client to reconnect. */
     @Test
     void aSessionSurvivesTwoOutagesInARow() {

@@ -109,7 +109,7 @@ public final class ClientRequests {
 
     private SessionClock newSessionClock() {
         long tickIntervalMs = ReplicaDriver.tickIntervalMs(options.tickMs(), !standalone);
-        return new SessionClock(time, Math.max(self.options().heartbeatGapMs(), 2 * tickIntervalMs));
+        return new SessionClock(time, Math.max(self.options().agingInOwnPauseMs(), 2 * tickIntervalMs));
     }
 
     // Requests.

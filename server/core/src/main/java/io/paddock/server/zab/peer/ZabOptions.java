@@ -119,6 +119,11 @@ public record ZabOptions(
         return Math.max(heartbeatGapMs(), Math.min(confirmationTimeoutMs(), tickMs / 2));
     }
 
+    /** How long sessions go on aging while their server is paused: a PING interval (L6), but no less than a tick may be late. */
+    public long agingInOwnPauseMs() {
+        return Math.max(pingMs(), LATE_MS_MAX);
+    }
+
     /**
      * How long a packet may wait behind writes on its way to another server ({@link LinkWindow}). With five voters, a report and its
      * confirmation take up to three PING intervals and pass four queues, and all that must fit into {@link #confirmationTimeoutMs}.
