@@ -12,10 +12,8 @@ import io.paddock.benchmarks.stacks.Row.Job;
 import io.paddock.benchmarks.stacks.Row.Load;
 import io.paddock.benchmarks.stacks.Row.Step;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -23,7 +21,7 @@ import java.util.stream.Stream;
 public final class StackBenchmark {
 
     private static final String USAGE = """
-            Usage: src-test/benchmarks/run stacks [--seconds 0.3] [--rounds 3] [--warm 3] [--list] [ROW ...]
+            Usage: src-test/benchmarks/run stacks [--seconds 0.3] [--rounds 3] [--warm 1] [--list] [ROW ...]
             Each ROW selects the rows whose names begin with it, such as recipe, call, shell-ls or paddock.
             """;
 
@@ -35,35 +33,38 @@ public final class StackBenchmark {
     /** A warm-up ends when the JIT compilers have used less than this share of a core for one round. */
     private static final double COMPILER_SHARE_MAX = 0.05;
 
-    /** The first row may warm up this many times longer, because all rows share most of their code. */
-    private static final int FIRST_WARM_UPS = 5;
+    /** Rows share most of their code. So the first pass over fewer rows than this takes as long as a pass over this many. */
+    private static final double FIRST_PASS_ROWS_MIN = 15;
 
     private final Options options;
     private final Stack paddock;
     private final Stack zookeeper;
+    private final FsyncProbe probe;
 
-    /** One result of the {@link FsyncProbe} for each measurement so far. */
-    private final List<Double> fsyncSeconds = new ArrayList<>();
-
-    private boolean warm;
+    /** All rates of the {@link FsyncProbe} so far. */
+    private final List<Double> probeRates = new ArrayList<>();
 
     /**
      * @param zookeeper steps per second, like {@code paddock}; NaN without a counterpart
+     * @param bound the steps per second that the fsyncs allow; NaN if the row names no fsyncs
      * @param perStep what a step costs on Paddock's stack
      */
-    private record Result(double zookeeper, double paddock, Usage perStep) {}
+    private record Result(double zookeeper, double paddock, double bound, Usage perStep) {}
+
+    private interface Work<T> {
+        /** Paddock's series is the first. */
+        T on(List<Series> stacks) throws Exception;
+    }
 
     /** The rounds of one row at one size on one stack. */
     private final class Series {
 
-        private final Stack stack;
         private final Load load;
         private final List<Double> rates = new ArrayList<>();
         private Usage usage = Usage.NONE;
         private long steps;
 
         Series(Job job, Fixture fixture) throws Exception {
-            this.stack = fixture.stack;
             this.load = job.prepare(fixture);
         }
 
@@ -108,28 +109,32 @@ public final class StackBenchmark {
                 compiling = compilerNanos() - compiled > COMPILER_SHARE_MAX * (System.nanoTime() - roundStart);
             } while (compiling && System.nanoTime() - start < secondsMax * 1e9);
         }
-
-        private long compilerNanos() throws IOException {
-            return TimeUnit.MILLISECONDS.toNanos(
-                            ManagementFactory.getCompilationMXBean().getTotalCompilationTime())
-                    + CompilerTime.of(stack.server.pid());
-        }
     }
 
-    private StackBenchmark(Options options, Stack paddock, Stack zookeeper) {
+    /** Counts all three JVMs, because any compiler takes a core from the measured stack. */
+    private long compilerNanos() throws IOException {
+        return CompilerTime.of(ProcessHandle.current().pid())
+                + CompilerTime.of(paddock.server.pid())
+                + CompilerTime.of(zookeeper.server.pid());
+    }
+
+    private StackBenchmark(Options options, Stack paddock, Stack zookeeper, FsyncProbe probe) {
         this.options = options;
         this.paddock = paddock;
         this.zookeeper = zookeeper;
+        this.probe = probe;
     }
 
     public static void run(String[] args) throws Exception {
-        List<Row> all = Stream.of(RecipeRows.all(), CallRows.all(), ShellRows.all(), ToolRows.all())
+        List<Row> library = Stream.concat(RecipeRows.all().stream(), CallRows.all().stream())
+                .toList();
+        List<Row> all = Stream.of(library, ShellRows.all(), ToolRows.all())
                 .flatMap(List::stream)
                 .toList();
         Options options;
         try {
             options = Options.parse(
-                    Stream.concat(Stream.of("--seconds", "0.3", "--warm", "3"), Stream.of(args))
+                    Stream.concat(Stream.of("--seconds", "0.3", "--warm", "1"), Stream.of(args))
                             .toArray(String[]::new),
                     ServerBenchmark.besideClasses());
             if (options == null) {
@@ -149,18 +154,41 @@ public final class StackBenchmark {
         ClassArchive.make(Contender.PADDOCK, options);
         int exitCode = 1;
         try (Stack paddock = new Stack(Contender.PADDOCK, options);
-                Stack zookeeper = new Stack(Contender.APACHE, options)) {
+                Stack zookeeper = new Stack(Contender.APACHE, options);
+                FsyncProbe probe = new FsyncProbe(options)) {
             List<Row> chosen = all.stream()
                     .filter(row -> options.works().isEmpty()
                             || options.works().stream().anyMatch(prefix -> ServerBenchmark.selects(prefix, row.name())))
                     .toList();
-            exitCode = new StackBenchmark(options, paddock, zookeeper).print(chosen) ? 0 : 1;
+            StackBenchmark benchmark = new StackBenchmark(options, paddock, zookeeper, probe);
+            benchmark.runFirstPass(chosen.stream().filter(library::contains).toList());
+            exitCode = benchmark.print(chosen) ? 0 : 1;
         } catch (Exception e) {
             System.err.println("The benchmark has failed: " + e);
         } finally {
             StoredData.removeAll();
         }
         System.exit(exitCode); // Ends the sessions and their threads.
+    }
+
+    /**
+     * Runs the rows once without measuring them. Otherwise the early rows would be measured cold, and each later row would take new branches,
+     * which makes the JVMs discard and recompile the code that all rows share.
+     */
+    private void runFirstPass(List<Row> rows) {
+        double seconds = options.warmSeconds() * Math.max(1, FIRST_PASS_ROWS_MIN / rows.size());
+        for (Row row : rows) {
+            try {
+                withSeries(row, row.size(), stacks -> {
+                    for (Series series : stacks) {
+                        series.runRound(seconds, false);
+                    }
+                    return null;
+                });
+            } catch (Exception e) {
+                System.err.println("The warm-up of " + row.name() + " has failed: " + e);
+            }
+        }
     }
 
     private boolean print(List<Row> rows) throws Exception {
@@ -179,17 +207,17 @@ public final class StackBenchmark {
                 passed = false;
             }
         }
-        System.out.println("\nA round trip with an fsync takes " + number(median(fsyncSeconds) * 1e6) + " us.");
+        if (!probeRates.isEmpty()) {
+            System.out.println("\nA round trip with an fsync takes " + number(1e6 / median(probeRates)) + " us.");
+        }
         return passed;
     }
 
     private boolean print(Row row, Result usual, Result large) {
-        double usualBound = 1 / (median(fsyncSeconds) * row.fsyncs().applyAsInt(row.size()));
-        double largeBound = 1 / (median(fsyncSeconds) * row.fsyncs().applyAsInt(SCALE * row.size()));
         double cpuGrowth = large.perStep().cpuTicks() / usual.perStep().cpuTicks();
         double byteGrowth = large.perStep().bytes() / usual.perStep().bytes();
         List<String> misses = new ArrayList<>();
-        if (isSlow(usual, usualBound) || isSlow(large, largeBound)) {
+        if (isSlow(usual) || isSlow(large)) {
             misses.add("ratio");
         }
         if (cpuGrowth > GROWTH_MAX || byteGrowth > GROWTH_MAX) {
@@ -203,7 +231,7 @@ public final class StackBenchmark {
                         pair(usual.zookeeper(), large.zookeeper()),
                         pair(usual.paddock(), large.paddock()),
                         pair(usual.paddock() / usual.zookeeper(), large.paddock() / large.zookeeper()),
-                        pair(usualBound, largeBound),
+                        pair(usual.bound(), large.bound()),
                         number(cpuGrowth),
                         number(byteGrowth),
                         String.join(", ", misses))
@@ -212,9 +240,9 @@ public final class StackBenchmark {
     }
 
     /** If the fsyncs alone rule out the ratio, the goal is a share of their bound. */
-    private static boolean isSlow(Result result, double bound) {
+    private static boolean isSlow(Result result) {
         double goal = RATIO_MIN * result.zookeeper();
-        return result.paddock() < (bound < goal ? SHARE_OF_BOUND_MIN * bound : goal);
+        return result.paddock() < (result.bound() < goal ? SHARE_OF_BOUND_MIN * result.bound() : goal);
     }
 
     private static double median(List<Double> values) {
@@ -225,7 +253,33 @@ public final class StackBenchmark {
         return Double.isFinite(usual) ? number(usual) + " / " + number(large) : "";
     }
 
+    /** The probe takes its turn in each round, because the disk's speed changes during a run. */
     private Result measure(Row row, int size) throws Exception {
+        return withSeries(row, size, stacks -> {
+            for (Series series : stacks) {
+                series.warmUp(options.warmSeconds());
+            }
+            int fsyncs = row.fsyncs().applyAsInt(size);
+            List<Double> probed = new ArrayList<>();
+            for (int round = 0; round < options.rounds(); round++) {
+                if (fsyncs > 0) {
+                    probed.add(probe.runRound());
+                }
+                for (Series series : stacks) {
+                    series.runRound(options.seconds(), true);
+                }
+            }
+            probeRates.addAll(probed);
+            Series first = stacks.get(0);
+            return new Result(
+                    stacks.size() > 1 ? median(stacks.get(1).rates) : Double.NaN,
+                    median(first.rates),
+                    median(probed) / fsyncs,
+                    first.usage.times(1.0 / first.steps));
+        });
+    }
+
+    private <T> T withSeries(Row row, int size, Work<T> work) throws Exception {
         Fixture ours = new Fixture(paddock, size);
         Fixture theirs = new Fixture(zookeeper, size);
         try {
@@ -233,21 +287,7 @@ public final class StackBenchmark {
             if (row.zookeeper() != null) {
                 stacks.add(new Series(row.zookeeper(), theirs));
             }
-            for (Series series : stacks) {
-                series.warmUp(options.warmSeconds() * (warm ? 1 : FIRST_WARM_UPS));
-            }
-            warm = true;
-            fsyncSeconds.add(FsyncProbe.medianSeconds(options.directory()));
-            for (int round = 0; round < options.rounds(); round++) {
-                for (Series series : stacks) {
-                    series.runRound(options.seconds(), true);
-                }
-            }
-            Series first = stacks.get(0);
-            return new Result(
-                    stacks.size() > 1 ? median(stacks.get(1).rates) : Double.NaN,
-                    median(first.rates),
-                    first.usage.times(1.0 / first.steps));
+            return work.on(stacks);
         } finally {
             ours.close();
             theirs.close();
