@@ -2,7 +2,6 @@ package io.paddock.client.compound;
 
 import io.paddock.client.ChildPage;
 import io.paddock.client.NodeData;
-import io.paddock.common.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -87,11 +86,11 @@ public final class ChildReads {
 
     /** Reads one child. Completes with null if the child no longer exists. */
     private static CompletableFuture<NodeData> readChild(RequestWindow window, String path) {
-        return window.stat(path)
-                .thenCompose(stat ->
-                        stat.isPresent() ? window.data(path, stat.get()) : CompletableFuture.completedFuture(null))
-                .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
-                        ? CompletableFuture.completedFuture(null)
-                        : CompletableFuture.failedFuture(failure));
+        return Retry.orIfMissing(
+                window.stat(path)
+                        .thenCompose(stat -> stat.isPresent()
+                                ? window.data(path, stat.get())
+                                : CompletableFuture.completedFuture(null)),
+                null);
     }
 }

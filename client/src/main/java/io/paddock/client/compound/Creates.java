@@ -4,6 +4,8 @@ import io.paddock.client.Created;
 import io.paddock.client.NewNode;
 import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,6 +24,9 @@ public final class Creates {
 
     private static final Logger LOG = LoggerFactory.getLogger(Creates.class);
 
+    /** Each attempt repeats the creates of the previous one, so the number of requests grows with the square of this number. */
+    private static final int PIPELINED_PARENTS_MAX = 8;
+
     private final Requests client;
     private final NewNode request;
     private final Steps<Created> result;
@@ -31,6 +36,12 @@ public final class Creates {
 
     /** The unique name prefix by which a protected znode can be found after a lost response; null for other znodes. */
     private final String uniquePrefix;
+
+    /** The ancestors that are known to have been missing, the outermost first. Accessed only by the steps, like the field below. */
+    private final Deque<String> missing = new ArrayDeque<>(1);
+
+    /** Completes with true if one more ancestor is missing, and may be sent together with the next attempt. Never fails. */
+    private CompletableFuture<Boolean> pipelinesNext;
 
     /** The latest create request. Guarded by this, so that no create is sent after the search for an abandoned znode. */
     private CompletableFuture<Created> sent;
@@ -43,6 +54,7 @@ public final class Creates {
         this.result = new Steps<>(client);
         this.parentMode = node.parentMode().orElse(null);
         this.uniquePrefix = node.isProtected() ? "_c_" + UUID.randomUUID() + "-" : null; // As in Curator.
+        this.pipelinesNext = CompletableFuture.completedFuture(!(node.acl() instanceof ParentAcl));
         int nameAt = node.path().lastIndexOf('/') + 1;
         this.request = node.plain()
                 .at(
@@ -66,7 +78,7 @@ public final class Creates {
      */
     public static CompletableFuture<Created> create(Requests client, NewNode node, boolean isFollowed) {
         Creates creates = new Creates(client, node);
-        creates.attempt(isFollowed);
+        creates.attempt(isFollowed ? creates::attempt : null);
         if (node.isProtected()) {
             creates.cleanUpIfAbandoned();
         }
@@ -104,10 +116,11 @@ public final class Creates {
     }
 
     private void attempt() {
-        attempt(false);
+        attempt(null);
     }
 
-    private void attempt(boolean isFollowed) {
+    /** A throttled attempt fails the create if {@code onThrottled} is null. */
+    private void attempt(Runnable onThrottled) {
         CompletableFuture<Created> create;
         synchronized (this) {
             if (result.isDone()) {
@@ -120,13 +133,37 @@ public final class Creates {
             boolean isRoot = request.path().equals("/") && !request.mode().isSequential();
             if (uniquePrefix != null && Retry.isLoss(failure)) {
                 search(failure);
-            } else if (isFollowed && Retry.wasThrottled(failure)) {
-                attempt();
+            } else if (onThrottled != null && Retry.wasThrottled(failure)) {
+                onThrottled.run();
             } else if (parentMode != null && !isRoot && Retry.is(failure, ErrorCode.NO_NODE)) {
-                createParents(ParentAcl.choices(request.acl()));
+                onParentMissing();
             } else {
                 fail(uniquePrefix != null && request.mode().isEphemeral() ? Retry.ofEphemeral(failure) : failure);
             }
+        });
+    }
+
+    /**
+     * Sends the creates of the missing ancestors and of the znode together, with one more ancestor each time. If an ancestor fails for another
+     * reason than a missing parent, {@link #createParents} takes over: it sends one request at a time, and retries or reports each failure.
+     */
+    private void onParentMissing() {
+        result.after(pipelinesNext, pipelines -> {
+            List<ParentAcl> choices = ParentAcl.choices(request.acl());
+            String next = Paths.parent(missing.isEmpty() ? request.path() : missing.peek());
+            if (!pipelines || next.equals("/") || missing.size() == PIPELINED_PARENTS_MAX) {
+                createParents(choices);
+                return;
+            }
+            missing.push(next);
+            for (String path : missing) {
+                CompletableFuture<Created> create =
+                        client.create(NewNode.of(path, parentMode).acl(choices.get(0)));
+                if (path.equals(next)) {
+                    pipelinesNext = create.handle((created, failure) -> Retry.is(failure, ErrorCode.NO_NODE));
+                }
+            }
+            attempt(this::onParentMissing); // The ancestors may have used up the client's outstandingMax.
         });
     }
 
@@ -204,16 +241,15 @@ public final class Creates {
      */
     private CompletableFuture<Optional<Created>> find() {
         String parent = Paths.parent(request.path());
-        return client.sync(parent)
-                .thenCompose(synced -> client.getChildren(parent))
-                .thenCompose(children -> children.names().stream()
-                        .filter(name -> name.startsWith(uniquePrefix))
-                        .findAny()
-                        .map(name -> read(Paths.join(parent, name)))
-                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
-                .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
-                        ? CompletableFuture.completedFuture(Optional.empty())
-                        : CompletableFuture.failedFuture(failure));
+        return Retry.orIfMissing(
+                client.sync(parent)
+                        .thenCompose(synced -> client.getChildren(parent))
+                        .thenCompose(children -> children.names().stream()
+                                .filter(name -> name.startsWith(uniquePrefix))
+                                .findAny()
+                                .map(name -> read(Paths.join(parent, name)))
+                                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))),
+                Optional.empty());
     }
 
     private CompletableFuture<Optional<Created>> read(String path) {

@@ -79,6 +79,13 @@ public final class Retry {
                 failure -> wasThrottled(failure) ? alone.get() : CompletableFuture.failedFuture(cause(failure)));
     }
 
+    /** Completes with the fallback if the operation fails with {@code NO_NODE}. */
+    public static <T> CompletableFuture<T> orIfMissing(CompletableFuture<T> operation, T fallback) {
+        return operation.exceptionallyCompose(failure -> is(failure, ErrorCode.NO_NODE)
+                ? CompletableFuture.completedFuture(fallback)
+                : CompletableFuture.failedFuture(cause(failure)));
+    }
+
     /** Returns whether the operation was throttled and had no effect. */
     static boolean wasThrottled(Throwable failure) {
         return cause(failure) instanceof DidNotHappenException e && e.is(ErrorCode.THROTTLED_OP);

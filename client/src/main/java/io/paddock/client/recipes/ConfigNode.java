@@ -211,16 +211,7 @@ public final class ConfigNode implements AutoCloseable {
     }
 
     private CompletableFuture<Optional<NodeData>> read() {
-        return client.getData(path)
-                .handle((data, failure) -> {
-                    if (failure == null) {
-                        return CompletableFuture.completedFuture(Optional.of(data));
-                    }
-                    return Retry.is(failure, ErrorCode.NO_NODE)
-                            ? CompletableFuture.completedFuture(Optional.<NodeData>empty())
-                            : CompletableFuture.<Optional<NodeData>>failedFuture(Retry.cause(failure));
-                })
-                .thenCompose(next -> next);
+        return Retry.orIfMissing(client.getData(path).thenApply(Optional::of), Optional.empty());
     }
 
     private void onWatch(Watch set, Throwable failure) {

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongUnaryOperator;
-import java.util.function.Supplier;
 
 /**
  * A distributed counter that never applies a change twice. Every change stores a random marker. After a lost response, the client looks for
@@ -49,7 +48,7 @@ public final class Counter {
      * The server logs a rejected write like any other. Without pauses, n busy clients would cause n writes for each change. The pause does not
      * grow, because that would favour the clients that have waited least.
      */
-    private static final int CONFLICTS_PER_PAUSE = 3;
+    private static final int CONFLICTS_PER_PAUSE = 2;
 
     private static final int PAUSE_MS_MAX = 10;
 
@@ -58,8 +57,8 @@ public final class Counter {
     private final Layout layout;
 
     /**
-     * The state that all recipes of the client share. It contains a {@link Backlog} under {@link #key} while this client is writing the
-     * counter.
+     * The state that all recipes of the client share. While this client is writing the counter, it has under {@link #key} the list of the
+     * changes that wait for the next write. The list is accessed only inside the map's atomic operations, or after its removal.
      */
     private final ConcurrentMap<String, Object> shared;
 
@@ -81,12 +80,6 @@ public final class Counter {
     private record State(long value, List<String> markers, int version, int markersVersion) {}
 
     private record Change(LongUnaryOperator function, CompletableFuture<Long> result) {}
-
-    /**
-     * The changes that wait for the next write. Accessed only inside the atomic operations of the {@link #shared} map, or after removal
-     * from the map.
-     */
-    private record Backlog(List<Change> changes) {}
 
     /** Creates a counter at this path. The number is 0 while the znode is missing, and the first change creates the znode. */
     public Counter(Client client, String path) {
@@ -151,22 +144,27 @@ public final class Counter {
         shared.compute(key, (same, backlog) -> {
             if (backlog == null) {
                 first.add(change);
-                return new Backlog(new ArrayList<>());
+                return new ArrayList<Change>();
             }
-            ((Backlog) backlog).changes().add(change);
+            changesIn(backlog).add(change);
             return backlog;
         });
         if (!first.isEmpty()) {
             try {
                 start(first);
             } catch (RuntimeException invalidPath) {
-                if (shared.remove(key) instanceof Backlog backlog) {
-                    backlog.changes().forEach(other -> other.result().completeExceptionally(invalidPath));
+                for (Change other : changesIn(shared.remove(key))) {
+                    other.result().completeExceptionally(invalidPath);
                 }
                 throw invalidPath;
             }
         }
         return change.result();
+    }
+
+    @SuppressWarnings("unchecked") // Only this class stores a value under the key.
+    private static List<Change> changesIn(Object backlog) {
+        return (List<Change>) backlog;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The stage propagates success and failure.
@@ -181,8 +179,8 @@ public final class Counter {
             }
             List<Change> next = new ArrayList<>();
             shared.computeIfPresent(key, (same, backlog) -> {
-                next.addAll(((Backlog) backlog).changes());
-                return next.isEmpty() ? null : new Backlog(new ArrayList<>());
+                next.addAll(changesIn(backlog));
+                return next.isEmpty() ? null : new ArrayList<Change>();
             });
             if (!next.isEmpty()) {
                 start(next);
@@ -207,21 +205,11 @@ public final class Counter {
             values.add(value);
         }
         String marker = Long.toString(ThreadLocalRandom.current().nextLong() & Long.MAX_VALUE, 36);
-        long last = value;
-        Supplier<CompletableFuture<List<Long>>> write =
-                () -> write(found, last, marker).thenApply(written -> values);
-        CompletableFuture<List<Long>> sent = write.get();
-        boolean pausesNext = (conflicts + 1) % CONFLICTS_PER_PAUSE == 0;
-        // After one conflict, another is likely. A read right behind the write then saves the next attempt a round
-        // trip.
-        boolean readsEarly = conflicts > 0 && !pausesNext;
-        CompletableFuture<State> afterWrite =
-                readsEarly ? read().exceptionally(failure -> null) : CompletableFuture.completedFuture(null);
-        return (readsEarly ? Retry.aloneIfThrottled(sent, write) : sent).exceptionallyCompose(failure -> {
+        return write(found, value, marker).thenApply(written -> values).exceptionallyCompose(failure -> {
             if (Retry.is(failure, ErrorCode.BAD_VERSION) || Retry.is(failure, ErrorCode.NODE_EXISTS)) {
-                return (pausesNext ? pause() : afterWrite)
-                        .thenCompose(now ->
-                                now == null ? apply(changes, conflicts + 1) : apply(changes, now, conflicts + 1));
+                return (conflicts + 1) % CONFLICTS_PER_PAUSE == 0
+                        ? pause().thenCompose(over -> apply(changes, conflicts + 1))
+                        : apply(changes, conflicts + 1);
             }
             if (Retry.is(failure, ErrorCode.NO_NODE)) {
                 return Znodes.createParents(client, path).thenCompose(made -> apply(changes, conflicts));
@@ -235,9 +223,9 @@ public final class Counter {
         });
     }
 
-    /** Completes with null after a random pause. */
-    private static CompletableFuture<State> pause() {
-        CompletableFuture<State> over = new CompletableFuture<>();
+    /** Completes after a random pause. */
+    private static CompletableFuture<Void> pause() {
+        CompletableFuture<Void> over = new CompletableFuture<>();
         Timers.after(1 + ThreadLocalRandom.current().nextInt(PAUSE_MS_MAX), () -> over.complete(null));
         return over;
     }
@@ -298,11 +286,8 @@ public final class Counter {
 
     private CompletableFuture<State> read() {
         if (layout == Layout.TEXT) {
-            return client.getData(path)
-                    .thenApply(this::parseText)
-                    .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
-                            ? CompletableFuture.completedFuture(new State(0, List.of(), MISSING, MISSING))
-                            : CompletableFuture.failedFuture(Retry.cause(failure)));
+            return Retry.orIfMissing(
+                    client.getData(path).thenApply(this::parseText), new State(0, List.of(), MISSING, MISSING));
         }
         ReadBatch batch = new ReadBatch();
         Part<NodeData> numberPart = batch.data(path);

@@ -152,9 +152,7 @@ final class QueueBacklog {
 
     private CompletableFuture<Reading> list(
             CompletableFuture<View> takers, CompletableFuture<ChildPage> nextPage, List<String> names) {
-        return nextPage.exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
-                        ? CompletableFuture.completedFuture(new ChildPage(List.of(), null, null))
-                        : CompletableFuture.failedFuture(failure))
+        return Retry.orIfMissing(nextPage, new ChildPage(List.of(), null, null))
                 .thenCompose(page -> takers.thenCompose(withoutItems -> {
                     names.addAll(page.names());
                     if (page.next() != null

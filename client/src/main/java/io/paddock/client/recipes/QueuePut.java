@@ -102,10 +102,7 @@ final class QueuePut {
 
     /** The number of items is unknown, so each page gets the whole window. */
     private CompletableFuture<List<String>> listItems() {
-        return ChildReads.names(client, window, items, Integer.MAX_VALUE)
-                .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
-                        ? CompletableFuture.completedFuture(List.of())
-                        : CompletableFuture.failedFuture(failure));
+        return Retry.orIfMissing(ChildReads.names(client, window, items, Integer.MAX_VALUE), List.of());
     }
 
     /**

@@ -6,7 +6,6 @@ import io.paddock.client.compound.Retry;
 import io.paddock.client.recipes.support.RecipeFuture;
 import io.paddock.client.recipes.support.Sequence;
 import io.paddock.client.recipes.support.Znodes;
-import io.paddock.common.ErrorCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -87,10 +86,7 @@ public final class Contenders {
     }
 
     private static CompletableFuture<List<NodeData>> readIfPresent(Client client, String znode) {
-        return Retry.read(client, () -> client.getData(znode))
-                .thenApply(data -> List.of(data))
-                .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
-                        ? CompletableFuture.completedFuture(List.of())
-                        : CompletableFuture.failedFuture(failure));
+        return Retry.orIfMissing(
+                Retry.read(client, () -> client.getData(znode)).thenApply(data -> List.of(data)), List.of());
     }
 }

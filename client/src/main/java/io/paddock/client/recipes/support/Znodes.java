@@ -45,16 +45,7 @@ public final class Znodes {
 
     /** The children; none if the parent is missing. */
     public static CompletableFuture<Children> children(Client client, String parent) {
-        return client.getChildren(parent)
-                .handle((children, failure) -> {
-                    if (failure == null) {
-                        return CompletableFuture.completedFuture(children);
-                    }
-                    return Retry.is(failure, ErrorCode.NO_NODE)
-                            ? CompletableFuture.completedFuture(new Children(List.of(), null))
-                            : CompletableFuture.<Children>failedFuture(Retry.cause(failure));
-                })
-                .thenCompose(next -> next);
+        return Retry.orIfMissing(client.getChildren(parent), new Children(List.of(), null));
     }
 
     /** Creates a znode that may exist already. */
@@ -68,11 +59,7 @@ public final class Znodes {
 
     /** Deletes a znode; that it is gone already is as good. */
     public static CompletableFuture<Void> delete(Client client, String path) {
-        return Retry.write(client, () -> client.delete(path, Client.ANY_VERSION))
-                .handle((gone, failure) -> failure == null || Retry.is(failure, ErrorCode.NO_NODE)
-                        ? CompletableFuture.<Void>completedFuture(null)
-                        : CompletableFuture.<Void>failedFuture(Retry.cause(failure)))
-                .thenCompose(next -> next);
+        return Retry.orIfMissing(Retry.write(client, () -> client.delete(path, Client.ANY_VERSION)), null);
     }
 
     /**

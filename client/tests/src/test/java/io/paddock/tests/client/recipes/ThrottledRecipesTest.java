@@ -115,6 +115,17 @@ class ThrottledRecipesTest extends ClientSuite {
         assertThat(childrenOf("/leases")).hasSize(1);
     }
 
+    @Test
+    void aThrottledParentThatWasSentTogetherWithItsChildIsRepeated() throws Exception {
+        proxy.throttle((op, request) ->
+                request.contains("/parent") && !request.contains("/child") && attempts.incrementAndGet() <= REFUSALS);
+        throttled
+                .create(NewNode.persistent(path + "/parent/child").withParents())
+                .get();
+        assertThat(attempts).hasValueGreaterThan(REFUSALS);
+        assertThat(childrenOf("/parent")).containsExactly("child");
+    }
+
     private void throttle(OpCode operation, String text) {
         proxy.throttle(
                 (op, request) -> op == operation && request.contains(text) && attempts.incrementAndGet() <= REFUSALS);
