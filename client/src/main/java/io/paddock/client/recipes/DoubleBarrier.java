@@ -57,7 +57,10 @@ public final class DoubleBarrier {
     private final int members;
     private final boolean curatorLayout;
 
-    /** The current participation; null unless the process has called {@code enter} and has not left yet. Guarded by this. */
+    /** Private, because the I/O thread must not wait for an application that synchronizes on this object. */
+    private final Object monitor = new Object();
+
+    /** The current participation; null unless the process has called {@code enter} and has not left yet. Guarded by the monitor. */
     private Participation participation;
 
     /**
@@ -100,7 +103,7 @@ public final class DoubleBarrier {
 
     private CompletableFuture<Void> startParticipation() {
         Participation next;
-        synchronized (this) {
+        synchronized (monitor) {
             if (participation != null && !participation.entered.isCompletedExceptionally()) {
                 throw new IllegalStateException("\"" + name + "\" is at the barrier " + path + " already: leave first");
             }
@@ -117,7 +120,7 @@ public final class DoubleBarrier {
      */
     public CompletableFuture<Void> leave() {
         Participation last;
-        synchronized (this) {
+        synchronized (monitor) {
             last = participation;
             participation = null;
         }
@@ -129,9 +132,11 @@ public final class DoubleBarrier {
         return left;
     }
 
-    private synchronized void forget(Participation failed) {
-        if (participation == failed) {
-            participation = null;
+    private void forget(Participation failed) {
+        synchronized (monitor) {
+            if (participation == failed) {
+                participation = null;
+            }
         }
     }
 
@@ -164,6 +169,9 @@ public final class DoubleBarrier {
 
         /** Tests whether a child belongs to this participant's round. Written before {@link #entered} completes. */
         private volatile Predicate<String> round = child -> !child.equals(READY);
+
+        /** The lowest znode name in the barrier's data, until the first check of the departures. Null in Curator's layout. */
+        private volatile String lowestOfRound;
 
         /** Completing this future wakes the participant from its current wait. Written by callbacks, read by the thread that cancels. */
         private volatile CompletableFuture<Void> waiting = done(null);
@@ -247,10 +255,14 @@ public final class DoubleBarrier {
                 Set<String> last = new HashSet<>(List.of(barrier.text().split("\n", -1)));
                 if (last.contains(own().name())) {
                     round = last::contains;
+                    lowestOfRound = Collections.min(last);
                     return done(Outcome.PASSED);
                 }
+                // The sequence number is at least the number of earlier arrivals.
+                boolean isTooEarly =
+                        barrier.stat().numChildren() < members || Sequence.number(own().name()) + 1 < members;
                 return watches.read(own().path())
-                        .thenCompose(present -> barrier.stat().numChildren() < members
+                        .thenCompose(present -> isTooEarly
                                 ? done(Outcome.WAIT)
                                 : children().thenCompose(children -> tryStart(watches, barrier, last, children)));
             });
@@ -313,7 +325,15 @@ public final class DoubleBarrier {
                                                     .thenApply(made -> Outcome.PASSED)));
         }
 
+        /** A participant needs no listing to know that it may delete its znode, as long as the lowest znode of the round exists. */
         private CompletableFuture<Outcome> checkDepartures(Watches watches) {
+            String first = lowestOfRound;
+            lowestOfRound = null;
+            if (first != null && !first.equals(own().name())) {
+                return watches.awaitDeletion(first)
+                        .thenCompose(outcome ->
+                                outcome == Outcome.WAIT ? deleteOwn().thenApply(gone -> outcome) : done(outcome));
+            }
             return children().thenCompose(children -> {
                 List<String> others =
                         new ArrayList<>(children.stream().filter(round).toList());
