@@ -45,7 +45,10 @@ public final class LeaderElection implements AutoCloseable {
     private final Notifier notifier;
     private final SessionListener sessionListener = this::onSession;
 
-    /** Guarded by this, as the rest. */
+    /** Private, because the I/O thread must not wait for an application that synchronizes on this object. */
+    private final Object monitor = new Object();
+
+    /** Guarded by the monitor, as the rest. */
     private Place place;
 
     private boolean leading;
@@ -102,8 +105,10 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /** True while we lead and are connected in the session that was elected. Does not depend on callbacks. */
-    public synchronized boolean isLeader() {
-        return leading && place.isHeld();
+    public boolean isLeader() {
+        synchronized (monitor) {
+            return leading && place.isHeld();
+        }
     }
 
     /**
@@ -129,15 +134,17 @@ public final class LeaderElection implements AutoCloseable {
         return await(Duration.ofSeconds(Long.MAX_VALUE));
     }
 
-    private synchronized boolean awaitLeading(long deadlineNanos) throws InterruptedException {
-        while (!isLeader()) {
-            long leftNanos = deadlineNanos - System.nanoTime();
-            if (leftNanos <= 0 || closed || client.isEnded()) {
-                return false;
+    private boolean awaitLeading(long deadlineNanos) throws InterruptedException {
+        synchronized (monitor) {
+            while (!isLeader()) {
+                long leftNanos = deadlineNanos - System.nanoTime();
+                if (leftNanos <= 0 || closed || client.isEnded()) {
+                    return false;
+                }
+                TimeUnit.NANOSECONDS.timedWait(monitor, Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(RECHECK_MS)));
             }
-            TimeUnit.NANOSECONDS.timedWait(this, Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(RECHECK_MS)));
+            return true;
         }
-        return true;
     }
 
     /** The name of the leader as the servers see it now; empty if nobody stands. */
@@ -162,7 +169,7 @@ public final class LeaderElection implements AutoCloseable {
 
     private CompletableFuture<Void> leave() {
         Place last;
-        synchronized (this) {
+        synchronized (monitor) {
             closed = true;
             leading = false;
             last = place;
@@ -180,7 +187,7 @@ public final class LeaderElection implements AutoCloseable {
 
     private void enter() {
         Place next;
-        synchronized (this) {
+        synchronized (monitor) {
             if (closed) {
                 return;
             }
@@ -197,14 +204,14 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     private void onTurn(Place mine) {
-        synchronized (this) {
+        synchronized (monitor) {
             if (closed || place != mine) {
                 mine.leaveInBackground();
                 return;
             }
             leading = true;
             failures = 0;
-            notifyAll();
+            monitor.notifyAll();
         }
         notifier.post(this::report);
         mine.lost().thenRun(() -> onLost(mine));
@@ -228,7 +235,7 @@ public final class LeaderElection implements AutoCloseable {
         }
         boolean lasting = Retry.isLasting(why);
         int attempts;
-        synchronized (this) {
+        synchronized (monitor) {
             attempts = lasting ? failures++ : 0;
         }
         if (lasting && attempts == 0) {
@@ -242,7 +249,7 @@ public final class LeaderElection implements AutoCloseable {
 
     /** False if this place is not ours to stand on any more. */
     private boolean giveUp(Place mine) {
-        synchronized (this) {
+        synchronized (monitor) {
             if (closed || place != mine) {
                 return false;
             }
@@ -253,7 +260,7 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     private void onSession(SessionState state) {
-        synchronized (this) {
+        synchronized (monitor) {
             if (!leading) {
                 return;
             }
@@ -295,11 +302,15 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /** Returns null unless this candidate leads. */
-    private synchronized Place leadingPlace() {
-        return leading ? place : null;
+    private Place leadingPlace() {
+        synchronized (monitor) {
+            return leading ? place : null;
+        }
     }
 
-    private synchronized boolean isClosed() {
-        return closed;
+    private boolean isClosed() {
+        synchronized (monitor) {
+            return closed;
+        }
     }
 }

@@ -176,7 +176,8 @@ public final class LeaderSelector implements AutoCloseable {
             onFailure("join", e);
             return;
         }
-        currentPlace.then(currentPlace.lost(), reason -> onLost(currentPlace));
+        // This step may run on the I/O thread, and an interrupt can wait for the task's own I/O.
+        currentPlace.then(currentPlace.lost(), reason -> Timers.after(0, () -> onLost(currentPlace)));
         RecipeFuture.awaitCallbacks(client);
         if (!beginTask()) {
             return;

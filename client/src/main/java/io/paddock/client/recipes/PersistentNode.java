@@ -55,7 +55,10 @@ public final class PersistentNode implements AutoCloseable {
     /** The znode's path. For a sequential znode, it changes each time the znode is created. */
     private volatile String path;
 
-    /** The data that the znode should have. Guarded by this, like the fields below. */
+    /** Private, because the I/O thread must not wait for an application that synchronizes on this object. */
+    private final Object monitor = new Object();
+
+    /** The data that the znode should have. Guarded by the monitor, like the fields below. */
     private byte[] data;
 
     /** The newest known state of this session's znode, or null. The watch keeps it current, which saves a read before each write. */
@@ -132,7 +135,7 @@ public final class PersistentNode implements AutoCloseable {
     /** Stops without deleting the znode. The future completes when no create or delete of this recipe is in flight. */
     private CompletableFuture<Void> replaceWith(PersistentNode successor) {
         CompletableFuture<Void> idle;
-        synchronized (this) {
+        synchronized (monitor) {
             closed = true;
             replaced = true;
             idle = deletion == null ? creationDone : deletion;
@@ -150,7 +153,7 @@ public final class PersistentNode implements AutoCloseable {
 
     private void forgetWatcher() {
         Wakeup last;
-        synchronized (this) {
+        synchronized (monitor) {
             last = wakeup;
         }
         if (last != null) {
@@ -181,7 +184,7 @@ public final class PersistentNode implements AutoCloseable {
             return RecipeFuture.rejected();
         }
         byte[] before;
-        synchronized (this) {
+        synchronized (monitor) {
             if (replaced) {
                 return CompletableFuture.failedFuture(new DidNotHappenException(
                         ErrorCode.NODE_EXISTS,
@@ -194,7 +197,7 @@ public final class PersistentNode implements AutoCloseable {
             writesInFlight++;
         }
         return RecipeFuture.forCaller(client, write(false).whenComplete((done, failure) -> {
-            synchronized (this) {
+            synchronized (monitor) {
                 // A later creation must not publish an update that was reported as not having happened.
                 if (Retry.cause(failure) instanceof DidNotHappenException && data == newData) {
                     data = before;
@@ -220,7 +223,7 @@ public final class PersistentNode implements AutoCloseable {
     private CompletableFuture<Void> delete() {
         CompletableFuture<Void> attempt = new CompletableFuture<>();
         CompletableFuture<Void> creation;
-        synchronized (this) {
+        synchronized (monitor) {
             closed = true;
             if (deletion != null && !deletion.isCompletedExceptionally()) {
                 return deletion;
@@ -251,7 +254,7 @@ public final class PersistentNode implements AutoCloseable {
 
     private void create() {
         CompletableFuture<Void> ended = new RecipeFuture<>(client);
-        synchronized (this) {
+        synchronized (monitor) {
             if (closed) {
                 return;
             }
@@ -274,7 +277,7 @@ public final class PersistentNode implements AutoCloseable {
     private void inspect() {
         String watched = path;
         Wakeup next = new Wakeup(client, this::inspect, watched);
-        synchronized (this) {
+        synchronized (monitor) {
             wakeup = next;
         }
         if (isClosed()) {
@@ -287,7 +290,7 @@ public final class PersistentNode implements AutoCloseable {
                 observe(null);
                 createAgain(Retry.is(failure, ErrorCode.NO_NODE) ? null : failure);
             } else if (observe(found)) {
-                synchronized (this) {
+                synchronized (monitor) {
                     everCreated = true;
                     refusalsInARow = 0;
                 }
@@ -310,7 +313,7 @@ public final class PersistentNode implements AutoCloseable {
         }
         boolean refused = Retry.isLasting(failure);
         int attempts;
-        synchronized (this) {
+        synchronized (monitor) {
             closed |= client.isEnded() || (refused && !everCreated);
             attempts = refused ? refusalsInARow++ : 0;
         }
@@ -325,7 +328,7 @@ public final class PersistentNode implements AutoCloseable {
     }
 
     private void onStopped(Throwable failure) {
-        synchronized (this) {
+        synchronized (monitor) {
             if (replaced || deletion != null) {
                 return;
             }
@@ -335,14 +338,16 @@ public final class PersistentNode implements AutoCloseable {
     }
 
     /** Records the znode's state, or null if it is unknown. Returns whether the current session owns the znode. */
-    private synchronized boolean observe(NodeData found) {
-        if (!isOwned(found)) {
-            ownedZnode = null;
-        } else if (ownedZnode == null
-                || ownedZnode.stat().mzxid() <= found.stat().mzxid()) {
-            ownedZnode = found;
+    private boolean observe(NodeData found) {
+        synchronized (monitor) {
+            if (!isOwned(found)) {
+                ownedZnode = null;
+            } else if (ownedZnode == null
+                    || ownedZnode.stat().mzxid() <= found.stat().mzxid()) {
+                ownedZnode = found;
+            }
+            return ownedZnode != null;
         }
-        return ownedZnode != null;
     }
 
     /**
@@ -353,7 +358,7 @@ public final class PersistentNode implements AutoCloseable {
      *     state.
      */
     private void restoreData(boolean afterFailure) {
-        synchronized (this) {
+        synchronized (monitor) {
             boolean mayDiffer = ownedZnode == null ? afterFailure : !Arrays.equals(ownedZnode.data(), data);
             if (closed || writesInFlight > 0 || !mayDiffer) {
                 return;
@@ -368,7 +373,7 @@ public final class PersistentNode implements AutoCloseable {
 
     private void onWritten(Throwable failure) {
         boolean exists;
-        synchronized (this) {
+        synchronized (monitor) {
             writesInFlight--;
             exists = everCreated;
         }
@@ -413,7 +418,7 @@ public final class PersistentNode implements AutoCloseable {
     /** Returns the znode's state. The cached state is used only while the client is connected, because the watch reports nothing otherwise. */
     private CompletableFuture<NodeData> currentState() {
         NodeData known;
-        synchronized (this) {
+        synchronized (monitor) {
             known = ownedZnode;
         }
         if (hasNoNameYet() || (isOwned(known) && client.state().isConnected())) {
@@ -456,12 +461,16 @@ public final class PersistentNode implements AutoCloseable {
         return found != null && session != 0 && found.stat().ephemeralOwner() == session;
     }
 
-    private synchronized byte[] data() {
-        return data;
+    private byte[] data() {
+        synchronized (monitor) {
+            return data;
+        }
     }
 
-    private synchronized boolean isClosed() {
-        return closed;
+    private boolean isClosed() {
+        synchronized (monitor) {
+            return closed;
+        }
     }
 
     private void warn(Throwable failure) {

@@ -41,16 +41,19 @@ public final class Queue {
 
     private final QueueBacklog backlog;
 
-    /** Whether the last listing showed no claims and no other tickets. The oldest item is then probably free. Guarded by this. */
+    /** Private, because the I/O thread must not wait for an application that synchronizes on this object. */
+    private final Object monitor = new Object();
+
+    /** Whether the last listing showed no claims and no other tickets. The oldest item is then probably free. Guarded by the monitor. */
     private boolean exclusive;
 
-    /** The read that followed the last claim, or null. Guarded by this. */
+    /** The read that followed the last claim, or null. Guarded by the monitor. */
     private QueueTaker.ReadAhead readAhead;
 
-    /** Whether the last listing showed other takers' tickets. The next take then creates its ticket at once. Guarded by this. */
+    /** Whether the last listing showed other takers' tickets. The next take then creates its ticket at once. Guarded by the monitor. */
     private boolean contended;
 
-    /** Whether another taker has won an item since the last listing without other tickets. Guarded by this. */
+    /** Whether another taker has won an item since the last listing without other tickets. Guarded by the monitor. */
     private boolean collided;
 
     /** Items and claims are below this path, which is made when needed. */
@@ -171,34 +174,46 @@ public final class Queue {
         return backlog;
     }
 
-    synchronized void noteListing(boolean claimed, boolean otherTakers) {
-        exclusive = !claimed && !otherTakers;
-        contended = otherTakers;
-        collided &= otherTakers;
+    void noteListing(boolean claimed, boolean otherTakers) {
+        synchronized (monitor) {
+            exclusive = !claimed && !otherTakers;
+            contended = otherTakers;
+            collided &= otherTakers;
+        }
     }
 
-    synchronized void noteCollision() {
-        collided = true;
+    void noteCollision() {
+        synchronized (monitor) {
+            collided = true;
+        }
     }
 
-    synchronized boolean hasCollided() {
-        return collided;
+    boolean hasCollided() {
+        synchronized (monitor) {
+            return collided;
+        }
     }
 
     /** Returns the oldest known item other than {@code except}. Returns null if there is none, or if other takers are active. */
-    synchronized String likelyNext(String except) {
-        return exclusive ? backlog.oldest(except) : null;
+    String likelyNext(String except) {
+        synchronized (monitor) {
+            return exclusive ? backlog.oldest(except) : null;
+        }
     }
 
     /** Stores a read, or null, and returns the previous one. */
-    synchronized QueueTaker.ReadAhead swapReadAhead(QueueTaker.ReadAhead next) {
-        QueueTaker.ReadAhead previous = readAhead;
-        readAhead = next;
-        return previous;
+    QueueTaker.ReadAhead swapReadAhead(QueueTaker.ReadAhead next) {
+        synchronized (monitor) {
+            QueueTaker.ReadAhead previous = readAhead;
+            readAhead = next;
+            return previous;
+        }
     }
 
-    synchronized boolean isContended() {
-        return contended;
+    boolean isContended() {
+        synchronized (monitor) {
+            return contended;
+        }
     }
 
     /**

@@ -322,10 +322,10 @@ final class QueueTaker {
         CompletableFuture<Trigger> woken = new CompletableFuture<>();
         Wakeup wakeup = new Wakeup(client, () -> woken.complete(Trigger.WATCH), queue.items(), queue.claims());
         inSession(() -> client.getChildren(queue.items(), wakeup))
+                .thenApply(all -> QueueBacklog.sorted(all.names()))
                 .thenCombine(
                         inSession(() -> client.getChildren(queue.claims(), wakeup)),
-                        (all, claimed) ->
-                                QueueBacklog.without(QueueBacklog.sorted(all.names()), new HashSet<>(claimed.names())))
+                        (all, claimed) -> QueueBacklog.without(all, new HashSet<>(claimed.names())))
                 .whenComplete((free, failure) -> {
                     if (failure == null && free.isEmpty()) {
                         await(woken, wakeup, this::readQueue);

@@ -15,6 +15,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
+import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.WatchType;
 import io.paddock.common.tracking.WriteLedger;
 import io.paddock.common.wire.WireInput;
@@ -37,6 +38,9 @@ final class Session {
 
     /** Even a session with a long timeout sends a heartbeat this often. */
     static final long PING_MS_MAX = 10_000;
+
+    /** A recipe may sort the names in a response. Above this size, that work would delay the I/O thread's other clients. */
+    private static final int INLINE_RESPONSE_BYTES_MAX = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
 
@@ -63,6 +67,9 @@ final class Session {
 
     /** The tasks of {@link #callBack} that are still in the inbox. Accessed by any thread. */
     private final AtomicInteger posted = new AtomicInteger();
+
+    /** Whether the current burst has a response that may cause much work. */
+    private boolean burstIsLarge;
 
     private boolean abandoned;
     private Call<Void> closeCall;
@@ -241,6 +248,8 @@ final class Session {
             finish(SessionState.CLOSED, "the client was closed");
             return;
         }
+        // The last page of a listing is small, but it starts the work on all pages.
+        burstIsLarge |= body.remaining() > INLINE_RESPONSE_BYTES_MAX || call.request() instanceof GetChildrenPage;
         dispatcher.onResponse(call, code, zxid, body);
         if (code == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code()) {
             onAuthRefused(code);
@@ -299,7 +308,17 @@ final class Session {
         dispatcher.pump();
     }
 
+    /**
+     * Runs the recipes' steps at once if they are certain to be short, which saves two thread switches for each step. Request listeners and
+     * the default ACL are the application's code, which might block. Another state than {@code CONNECTED} interrupts a selector's task, and
+     * an interrupt can wait for that task's I/O.
+     */
     void onBurstEnd() {
+        boolean callsApplication = !options.requestListeners().isEmpty() || options.defaultAcl() != null;
+        if (!burstIsLarge && !callsApplication && status.state() == SessionState.CONNECTED) {
+            recipeCallbacks.publishInline();
+        }
+        burstIsLarge = false;
         callbacks.publish();
     }
 

@@ -51,8 +51,9 @@ public interface RecipeSupport {
 
     /**
      * Returns the view of the session on which recipes run their internal steps. Its results, events and state changes bypass the
-     * application's callback queue. They are delivered one at a time and in the server's order. Code that handles them must not block, so
-     * it must neither call the application nor complete a future that the application holds.
+     * application's callback queue. They are delivered one at a time and in the server's order. Code that handles them may run on the I/O
+     * thread and must not block. So it must neither call the application, nor complete a future that the application holds, nor synchronize
+     * on an object that the application holds.
      *
      * <p>The view reports a connected state only while a server has responded to a request that was sent within the last 2/3 of the session
      * timeout. The view's session listeners are notified when that stops being true, and when it becomes true again.

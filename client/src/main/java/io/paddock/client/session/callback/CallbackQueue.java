@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * then without a word. Nobody is to be left waiting for ever: such a task is handed to another executor, and the mark that
  * it has begun sees to it that only one of the two delivers.
  *
- * <p>{@link #add}, {@link #publish} and {@link #isStuck} belong to the I/O thread, the rest may be called by any.
+ * <p>{@link #add}, {@link #publish}, {@link #publishInline} and {@link #isStuck} belong to the I/O thread, the rest may be called by any.
  */
 public final class CallbackQueue {
 
@@ -91,12 +91,28 @@ public final class CallbackQueue {
         if (steps != null) {
             steps.publish();
         }
+        Turn first = transfer();
+        if (first != null) {
+            schedule(first);
+        }
+    }
+
+    /** Like {@link #publish}, but delivers on the calling thread, unless earlier deliveries are still with the executor. */
+    public void publishInline() {
+        Turn first = transfer();
+        if (first != null) {
+            first.run();
+        }
+    }
+
+    /** Publishes the burst. Returns the turn that the caller must start, or null if none is needed. */
+    private Turn transfer() {
         while (!held.isEmpty() && held.peek().isReady()) {
             burst.add(held.remove());
         }
         wakeInTurn();
         if (burst.isEmpty()) {
-            return;
+            return null;
         }
         Turn first = null;
         synchronized (lock) {
@@ -113,9 +129,7 @@ public final class CallbackQueue {
                 current = first;
             }
         }
-        if (first != null) {
-            schedule(first);
-        }
+        return first;
     }
 
     /** Blocking calls that have nothing before them need no third thread. Only this one begins a turn, so none does meanwhile. */
