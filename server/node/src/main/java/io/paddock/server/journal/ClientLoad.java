@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param sent the packets sent on this connection
  * @param outstanding requests without a response yet
  * @param watches the number of watched paths
+ * @param isConsole true for a page of the web console; false also if the server does not report it
  */
 public record ClientLoad(
         long session,
@@ -31,7 +32,8 @@ public record ClientLoad(
         long latencyMsAvg,
         long latencyMsMax,
         long watches,
-        long ephemerals) {
+        long ephemerals,
+        boolean isConsole) {
 
     /** What puts a session at the top of a listing. */
     public enum Ranking {
@@ -118,7 +120,8 @@ public record ClientLoad(
                 json.number("avg_latency_ms"),
                 json.number("max_latency_ms"),
                 json.number("watch_count"),
-                json.number("ephemeral_count"));
+                json.number("ephemeral_count"),
+                json.has("console") && json.flag("console"));
     }
 
     public Map<String, Object> fields() {
@@ -135,6 +138,7 @@ public record ClientLoad(
         fields.put("max_latency_ms", latencyMsMax);
         fields.put("watch_count", watches);
         fields.put("ephemeral_count", ephemerals);
+        fields.put("console", isConsole);
         return fields;
     }
 }

@@ -38,7 +38,8 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
             long outstanding,
             long latencyMsAvg,
             long latencyMsMax,
-            long watches) {}
+            long watches,
+            boolean isConsole) {}
 
     @Override
     public Excerpt excerpt(Set<Long> sessions) {
@@ -107,7 +108,8 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
                         row.latencyMsAvg,
                         row.latencyMsMax,
                         row.watches,
-                        holdings.get(row.session).ephemeralCount()))
+                        holdings.get(row.session).ephemeralCount(),
+                        row.isConsole))
                 .toList();
         return new ClientLoad.Listing(serverId(), all.size(), query.ranking(), loads);
     }
@@ -128,7 +130,8 @@ record SessionQueries(ServerParts server, ServerState state) implements SessionS
                             connection.requests().size(),
                             stats.latencyMsAverage(),
                             stats.latencyMsMax(),
-                            shard.watches().pathCountOf(connection));
+                            shard.watches().pathCountOf(connection),
+                            connection.link().isConsole());
                 })
                 .toList();
     }

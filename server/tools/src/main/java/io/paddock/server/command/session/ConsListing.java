@@ -97,7 +97,8 @@ final class ConsListing {
                     numbers[6],
                     numbers[7],
                     0,
-                    0));
+                    0,
+                    false));
         }
     }
 

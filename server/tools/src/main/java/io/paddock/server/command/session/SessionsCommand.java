@@ -90,7 +90,7 @@ public final class SessionsCommand implements Subcommand {
     private static Map<String, Object> fields(Row row) {
         Map<String, Object> fields = row.load().fields();
         fields.put("server", row.server());
-        for (String name : List.of("identities", "bytes_per_second", "watch_count", "ephemeral_count")) {
+        for (String name : List.of("identities", "bytes_per_second", "watch_count", "ephemeral_count", "console")) {
             fields.put(name, row.unlessCons(fields.get(name)));
         }
         return fields;
@@ -122,7 +122,8 @@ public final class SessionsCommand implements Subcommand {
                     load.outstanding(),
                     row.unlessCons(load.watches()),
                     row.unlessCons(load.ephemerals()),
-                    row.unlessCons(identities.isEmpty() ? "none" : String.join(", ", identities)));
+                    row.unlessCons((identities.isEmpty() ? "none" : String.join(", ", identities))
+                            + (load.isConsole() ? " (web console)" : "")));
         }
         table.print(terminal);
         if (total > rows.size()) {
