@@ -32,8 +32,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Handles the HTTP requests of the web console. The endpoint {@code live} opens a {@link ConsoleSession} for a browser page, and streams
- * events to that page. The other endpoints query the server, or read or change the tree. Owned by the AdminServer's event loop.
+ * Handles the HTTP requests of the web console. The endpoint {@code live} opens a {@link ConsoleSession} for a browser page, {@code changes}
+ * returns its watch events, and {@code close} closes it. The other endpoints query the server, or read or change the tree. Owned by the
+ * AdminServer's event loop.
  */
 public final class Console implements WebPages {
 
@@ -42,6 +43,9 @@ public final class Console implements WebPages {
 
     /** These requests reveal nothing about znodes. */
     private static final List<String> STATUS_REQUESTS = List.of("server", "verdict", "sessions");
+
+    /** A page needs these requests before it has authenticated. */
+    private static final List<String> SESSION_REQUESTS = List.of("login", "changes", "close");
 
     /** The space reserved for the parts of a request other than znode data, mainly paths. */
     private static final int OTHER_BYTES = 8 << 10;
@@ -131,8 +135,7 @@ public final class Console implements WebPages {
             String endpoint = path.substring(API_PREFIX.length());
             Sender sender = Sender.of(channel, request.headers()).unidentifiedBehindProxy(request.headers(), access);
             if (endpoint.equals("live")) {
-                Credentials credentials = tree.admit(sender, request.headers());
-                return CompletableFuture.completedFuture(sessions.begin(credentials, eventLoop).stream());
+                return open(request, sender, channel).exceptionally(Console::errorResponse);
             }
             return reply(request, sender, endpoint, new Parameters(parameters), channel)
                     .exceptionally(Console::errorResponse);
@@ -141,6 +144,23 @@ public final class Console implements WebPages {
         } catch (IllegalStateException busy) {
             return CompletableFuture.completedFuture(errorResponse(Background.busy()));
         }
+    }
+
+    /** A page that has lost contact sends its previous token, so that a page never occupies two sessions. */
+    private CompletableFuture<AdminHttpResponse> open(FullHttpRequest request, Sender sender, Channel channel) {
+        Credentials credentials = tree.admit(sender, request.headers());
+        ConsoleSession previous = sessions.of(request.headers().get(SameOriginCheck.HEADER));
+        if (previous != null) {
+            previous.close();
+        }
+        ConsoleSession session = sessions.begin(credentials, channel.eventLoop());
+        return session.opened().thenApply(fields -> {
+            if (!channel.isActive()) {
+                session.close(); // No page will learn the token.
+            }
+            fields.put("dataBytesMax", dataBytesMax);
+            return ok(fields);
+        });
     }
 
     private AdminHttpResponse file(FullHttpRequest request, String path) {
@@ -159,7 +179,7 @@ public final class Console implements WebPages {
     private CompletableFuture<AdminHttpResponse> reply(
             FullHttpRequest request, Sender sender, String endpoint, Parameters parameters, Channel channel) {
         ConsoleSession session = sessions.of(request.headers().get(SameOriginCheck.HEADER));
-        if (endpoint.equals("login")) {
+        if (SESSION_REQUESTS.contains(endpoint)) {
             tree.checkLogin(sender, session);
         } else if (!STATUS_REQUESTS.contains(endpoint)) {
             tree.check(sender, session);
@@ -208,6 +228,8 @@ public final class Console implements WebPages {
         Caller caller = new Caller(channel, session == null ? null : session.password());
         return switch (endpoint) {
             case "server" -> CompletableFuture.completedFuture(server.overview());
+            case "changes" ->
+                CompletableFuture.completedFuture(requireSession(session).takeChanges());
             case "verdict" -> health.verdict().thenApplyAsync(fields -> fields, channel.eventLoop());
             case "activity" ->
                 reports.activity(
@@ -218,7 +240,8 @@ public final class Console implements WebPages {
             case "story" -> reports.story(requireSession(session), parameters.session(), caller);
             case "history" -> reports.history(requireSession(session), parameters, false, caller);
             case "deletes" -> reports.history(requireSession(session), parameters, true, caller);
-            case "sessions" -> CompletableFuture.completedFuture(server.sessions(parameters.text("filter", "")));
+            case "sessions" ->
+                CompletableFuture.completedFuture(server.sessions(parameters.text("filter", ""), sessions::contains));
             case "session" ->
                 CompletableFuture.completedFuture(server.session(parameters.session(), tree.user(sender, session)));
             case "limits" -> CompletableFuture.completedFuture(Map.of("bodyBytesMax", importBytesMax));
@@ -252,6 +275,9 @@ public final class Console implements WebPages {
             throw Refusal.tooLarge("Znode data is limited to " + bytesMax + " bytes (jute.maxbuffer).");
         } else if (endpoint.equals("login")) {
             return login.run(session, parameters.text("scheme", "digest"), body, eventLoop);
+        } else if (endpoint.equals("close")) {
+            session.close();
+            return CompletableFuture.completedFuture(Map.of());
         } else if (!session.isLoggedIn()) {
             throw new Refusal(HttpResponseStatus.UNAUTHORIZED, "LOGIN", "Log in before you change something.");
         }

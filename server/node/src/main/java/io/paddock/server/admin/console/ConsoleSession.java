@@ -15,9 +15,11 @@ import io.paddock.common.protocol.WhoAmI;
 import io.paddock.server.admin.ServerView.SubtreeView;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -26,21 +28,29 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * The server-side state of one open page of the web console. It consists of a ZooKeeper client session and of the {@link EventStream} to
- * the browser. When either one closes, the other is closed too. Owned by the AdminServer's event loop.
+ * The server-side state of one open page of the web console: a ZooKeeper client session, and the watch events that the page has not
+ * fetched yet. The page polls for them, because a browser opens only 6 connections to a server for all its tabs. Owned by the AdminServer's
+ * event loop.
  */
 final class ConsoleSession implements TreeClient.Listener {
 
     /** The maximum number of children in one response. */
     private static final int ROWS_MAX = 500;
 
+    /** A page that leaves more events unfetched loses its session, and reads everything again with the next one. */
+    static final int CHANGES_MAX = 1_000;
+
     private final String token;
     private final TreeClient tree;
-    private final EventStream stream;
+    private final CompletableFuture<Map<String, Object>> opened = new CompletableFuture<>();
+    private final Set<WatcherEvent> changes = new LinkedHashSet<>();
     private final Consumer<ConsoleSession> closeListener;
     private final Credentials credentials;
     private final LongSupplier nanos;
     private long lastActivityNanos;
+
+    /** The session ID; 0 until the session is open. */
+    private long id;
 
     /** The identities that the session got from a client certificate or by authenticating. A digest identity has only its user name. */
     private List<AuthId> identities;
@@ -57,7 +67,7 @@ final class ConsoleSession implements TreeClient.Listener {
      */
     private boolean hidesUserNames;
 
-    /** @param closeListener called once, after the page's event stream has closed and the request to close the session has been sent */
+    /** @param closeListener called when the session can no longer be used, possibly more than once */
     ConsoleSession(
             String token,
             InProcessConnector connector,
@@ -71,7 +81,6 @@ final class ConsoleSession implements TreeClient.Listener {
         this.nanos = nanos;
         this.lastActivityNanos = nanos.getAsLong();
         this.closeListener = closeListener;
-        this.stream = new EventStream(this::onPageClosed);
         this.tree = new TreeClient(connector, credentials, eventLoop, this);
     }
 
@@ -106,8 +115,23 @@ final class ConsoleSession implements TreeClient.Listener {
         return token;
     }
 
-    EventStream stream() {
-        return stream;
+    long id() {
+        return id;
+    }
+
+    /** Completes with the token and the properties of the session, or fails with a {@link Refusal} if the server opens none. */
+    CompletableFuture<Map<String, Object>> opened() {
+        return opened;
+    }
+
+    /** Returns the watch events since the previous call. */
+    Map<String, Object> takeChanges() {
+        List<Map<String, String>> taken = changes.stream()
+                .map(event ->
+                        Map.of("type", event.type().name(), "path", event.path().toString()))
+                .toList();
+        changes.clear();
+        return Map.of("changes", taken);
     }
 
     /** Records that the page has sent a request. */
@@ -130,38 +154,35 @@ final class ConsoleSession implements TreeClient.Listener {
                 .toList();
     }
 
-    void close(String reason) {
-        stream.sendEvent("end", Map.of("reason", reason));
+    void close() {
         tree.close();
-        stream.close();
-    }
-
-    private void onPageClosed() {
-        tree.close();
-        closeListener.accept(this);
+        onEnd("The session was closed before it opened");
     }
 
     @Override
     public void onOpen(ConnectResponse session) {
+        id = session.sessionId();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("token", token);
-        fields.put("session", "0x" + Long.toHexString(session.sessionId()));
+        fields.put("session", "0x" + Long.toHexString(id));
         fields.put("readOnly", session.readOnly());
         fields.put("who", identityNames());
-        stream.sendEvent("open", fields);
+        opened.complete(fields);
     }
 
     @Override
     public void onEvent(WatcherEvent event) {
-        stream.sendEvent(
-                "change",
-                Map.of("type", event.type().name(), "path", event.path().toString()));
+        changes.add(event);
+        if (changes.size() > CHANGES_MAX) {
+            changes.clear();
+            close();
+        }
     }
 
     @Override
     public void onEnd(String reason) {
-        stream.sendEvent("end", Map.of("reason", reason));
-        stream.close();
+        opened.completeExceptionally(Refusal.sessionClosed(reason));
+        closeListener.accept(this);
     }
 
     /** Returns the rows that the tree view shows for these children. */

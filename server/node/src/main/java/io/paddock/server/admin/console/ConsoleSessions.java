@@ -24,7 +24,7 @@ final class ConsoleSessions {
 
     /**
      * A page that is not visible sends no requests. Its session is closed after this idle time, and the page reconnects when it is used
-     * again.
+     * again. The timeout also ends the session of a browser that has crashed.
      */
     private static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
@@ -47,6 +47,11 @@ final class ConsoleSessions {
             session.recordActivity(nanos.getAsLong());
         }
         return session;
+    }
+
+    /** Returns true if the session with this ID belongs to a page of this server. */
+    boolean contains(long id) {
+        return byToken.values().stream().anyMatch(session -> session.id() == id);
     }
 
     ConsoleSession begin(Credentials credentials, Executor eventLoop) {
@@ -81,9 +86,7 @@ final class ConsoleSessions {
         long nowNanos = nanos.getAsLong();
         for (ConsoleSession session : List.copyOf(byToken.values())) {
             if (nowNanos - session.lastActivityNanos() > IDLE_NANOS_MAX) {
-                session.close("The session was closed because the page was idle");
-            } else {
-                session.stream().keepOpen();
+                session.close();
             }
         }
     }

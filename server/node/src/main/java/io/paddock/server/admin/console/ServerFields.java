@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -206,7 +207,7 @@ final class ServerFields {
     }
 
     /** Returns the sessions that are connected to this server, newest first. */
-    Map<String, Object> sessions(String filter) {
+    Map<String, Object> sessions(String filter, LongPredicate isConsole) {
         List<ConnectionView> all = server.connections().stream()
                 .filter(connection -> connection.session() != null)
                 .sorted(Comparator.comparingLong((ConnectionView connection) ->
@@ -226,7 +227,7 @@ final class ServerFields {
                 "rows",
                 shown.stream()
                         .map(connection -> row(
-                                connection, resources.get(connection.session().id())))
+                                connection, resources.get(connection.session().id()), isConsole))
                         .toList());
         return fields;
     }
@@ -235,11 +236,13 @@ final class ServerFields {
         return "0x" + Long.toHexString(connection.session().id());
     }
 
-    private static Map<String, Object> row(ConnectionView connection, ServerView.SessionResources resources) {
+    private static Map<String, Object> row(
+            ConnectionView connection, ServerView.SessionResources resources, LongPredicate isConsole) {
         ConnectionView.Session session = connection.session();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", hex(connection));
         fields.put("address", connection.remoteText().substring(1));
+        fields.put("console", isConsole.test(session.id()));
         fields.put("since", session.establishedMs());
         fields.put("timeout", session.timeoutMs());
         fields.put("requests", connection.received());

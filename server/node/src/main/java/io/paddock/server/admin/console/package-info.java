@@ -2,8 +2,8 @@
  * The web console, in which users view and change the server's data. The AdminServer's port serves it.
  *
  * <p>Each open page is a {@link ConsoleSession}: an ordinary client of this server, with a session, permissions and limits. It
- * connects through {@link InProcessConnector}, speaks the client protocol through {@link TreeClient}, and lasts as long as the
- * page's event stream. {@link Console} handles the requests, {@link SameOriginCheck} refuses requests from other web sites, and
+ * connects through {@link InProcessConnector}, speaks the client protocol through {@link TreeClient}, and lasts until the
+ * page closes it or is idle. {@link Console} handles the requests, {@link SameOriginCheck} refuses requests from other web sites, and
  * {@link PageFiles} serves the static files in this package's resources. {@link Edits} creates, changes and deletes znodes.
  *
  * <p>{@link LineStream} streams the responses that cover many znodes. They come from {@link ChildListing}, {@link Search}, {@link Export}

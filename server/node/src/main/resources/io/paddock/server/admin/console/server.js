@@ -1,7 +1,8 @@
 /**
- * The session of this page with the server. It lasts as long as the stream of events that is read here; a page that nobody looks
- * at lets it go after some minutes, and gets another one when somebody does.
+ * The session of this page with the server. The page polls for changes and holds no connection, because all tabs of a browser share 6
+ * connections. A hidden page loses its session after some minutes, and opens another when it becomes visible.
  */
+import { count } from './dom.js';
 
 /** Why the server did not do what it was asked. */
 export class Refusal extends Error {
@@ -15,9 +16,12 @@ export class Refusal extends Error {
 export const news = new EventTarget();
 
 /** `isNew` is true until the first attempt to open a session has succeeded or failed. */
-export const session = { isNew: true, token: null, id: null, readOnly: false, who: [], verified: false, restricted: null };
+export const session = { isNew: true, token: null, id: null, readOnly: false, who: [], verified: false, restricted: null, dataBytesMax: 0 };
 
 const AGAIN_MS = 2000;
+const POLL_MS = 500;
+
+const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
 
 function url(question, parameters = {}) {
   const address = new URL(`api/${question}`, document.baseURI);
@@ -29,23 +33,37 @@ function url(question, parameters = {}) {
 }
 
 /** Sends a GET request, or a POST request if there is a body. Returns the response unless the server refused. */
-export async function request(question, parameters, body, signal) {
-  let response;
-  try {
-    response = await fetch(url(question, parameters), {
-      method: body === undefined ? 'GET' : 'POST',
-      headers: { 'x-paddock-console': session.token ?? 'none' },
-      body,
-      signal,
-    });
-  } catch {
+export const request = (question, parameters, body, signal) => send(url(question, parameters), session.token, { body, signal });
+
+async function send(address, token, options = {}) {
+  const response = await fetch(address, {
+    method: options.body === undefined ? 'GET' : 'POST',
+    headers: { 'x-paddock-console': token ?? 'none' },
+    cache: 'no-store', // The cache would make equal requests of different tabs wait for each other.
+    ...options,
+  }).catch(() => {
     throw unreachable();
-  }
+  });
   if (!response.ok) {
-    const answer = await response.json().catch(() => ({ error: `The server returned HTTP status ${response.status}.` }));
-    throw new Refusal(answer.error, answer.code);
+    throw await refusalOf(response);
   }
   return response;
+}
+
+/** The console refuses in JSON, the AdminServer in plain text, and a proxy usually in HTML. */
+async function refusalOf(response) {
+  const type = response.headers.get('content-type') ?? '';
+  const text = await response.text().catch(() => '');
+  if (type.startsWith('text/plain') && text !== '') {
+    return new Refusal(text.trim());
+  }
+  try {
+    const { error, code } = JSON.parse(text);
+    return new Refusal(error, code);
+  } catch {
+    return new Refusal(response.status === 413 ? 'The request is too large for a proxy in front of the server.'
+      : `The server returned HTTP status ${response.status}.`);
+  }
 }
 
 const unreachable = () => new Refusal('The server is unreachable.', 'SILENT');
@@ -55,6 +73,20 @@ export async function ask(question, parameters, body, signal) {
   return (await request(question, parameters, body, signal)).json().catch(() => {
     throw unreachable();
   });
+}
+
+/** As `ask`, with the data of a znode. It checks first, because a server that refuses a large body may close the connection without a response. */
+export async function write(question, parameters, text) {
+  const { size } = new Blob([text]);
+  if (session.token === null) {
+    throw new Refusal('This page has no session with the server. Try again when it has reconnected.', 'ENDED');
+  } else if (session.who.length === 0) {
+    throw new Refusal('Log in before you change something.', 'LOGIN');
+  } else if (size > session.dataBytesMax) {
+    throw new Refusal(`The data has ${count(size)} bytes, and the console can write at most ${count(session.dataBytesMax)}.`
+      + ' Shorten the data, or raise jute.maxbuffer on all servers and clients.', 'TOO_LARGE');
+  }
+  return ask(question, parameters, text);
 }
 
 /** Yields each line of a streamed response as `[fields, text]`. Aborting the signal, or leaving the loop, stops the work on the server. */
@@ -115,17 +147,35 @@ function tell(type, detail) {
 
 /** Keeps a session, for as long as the page is there. */
 export async function live() {
+  let token = null;
+  addEventListener('pagehide', () => token !== null && send(url('close'), token, { body: '', keepalive: true }).catch(() => {}));
   for (;;) {
-    const why = await listen();
-    session.isNew = false;
-    if (session.restricted !== null) {
-      tell('restricted');
-      return;
+    try {
+      const opened = await (await send(url('live'), token)).json();
+      ({ token } = opened);
+      Object.assign(session, { isNew: false, token, id: opened.session, readOnly: opened.readOnly, who: opened.who, dataBytesMax: opened.dataBytesMax });
+      tell('open');
+      await followChanges();
+    } catch (refusal) {
+      Object.assign(session, { isNew: false, token: null, id: null, who: [] });
+      if (refusal.code === 'RESTRICTED') {
+        session.restricted = refusal.message;
+        tell('restricted');
+        return;
+      }
+      tell('lost', refusal.message);
     }
-    Object.assign(session, { token: null, id: null, who: [] });
-    tell('lost', why);
-    await new Promise(resolve => setTimeout(resolve, AGAIN_MS));
+    await pause(AGAIN_MS);
     await seen();
+  }
+}
+
+/** Throws at the first failure. A lost response may have contained changes, so the page must then read everything again. */
+async function followChanges() {
+  for (;;) {
+    await pause(POLL_MS);
+    await seen();
+    (await ask('changes')).changes.forEach(change => tell('change', change));
   }
 }
 
@@ -143,45 +193,6 @@ export function seen() {
   });
 }
 
-/** Until the stream ends; answers why it did. */
-async function listen() {
-  let why = 'The server is unreachable.';
-  try {
-    const response = await fetch(url('live'), { headers: { 'x-paddock-console': 'none' } });
-    if (!response.ok) {
-      const { error, code } = await response.json();
-      session.restricted = code === 'RESTRICTED' ? error : null;
-      return error;
-    }
-    const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-    let text = '';
-    for (let part = await reader.read(); !part.done; part = await reader.read()) {
-      const events = (text + part.value).split('\n\n');
-      text = events.pop();
-      for (const event of events) {
-        const lines = /^event: (.*)\ndata: (.*)$/.exec(event);
-        if (lines !== null) {
-          const fields = JSON.parse(lines[2]);
-          why = lines[1] === 'end' ? fields.reason : why;
-          onEvent(lines[1], fields);
-        }
-      }
-    }
-  } catch {
-    // Told by whoever waits for the end.
-  }
-  return why;
-}
-
-function onEvent(type, fields) {
-  if (type === 'open') {
-    Object.assign(session, { isNew: false, token: fields.token, id: fields.session, readOnly: fields.readOnly, who: fields.who });
-    tell('open');
-  } else if (type === 'change') {
-    tell('change', fields);
-  }
-}
-
 /** Does something again and again while the page is looked at. Answers what ends that. */
 export function every(ms, action) {
   let ended = false;
@@ -191,7 +202,7 @@ export function every(ms, action) {
       if (!ended) {
         await action();
       }
-      await new Promise(resolve => setTimeout(resolve, ms));
+      await pause(ms);
     }
   })();
   return () => {

@@ -12,7 +12,7 @@ const number = (title, field, format) => ({ title, key: row => row[field] ?? nul
 
 const COLUMNS = [
   { title: 'Session', text: true, key: row => row.session, cell: row => storyLink(row.session) },
-  { title: 'Client', text: true, key: row => row.address, cell: row => row.address },
+  { title: 'Client', text: true, key: row => row.address, cell: row => [row.address, row.console && el('span', { className: 'badge' }, row.session === session.id ? 'this page' : 'web console')] },
   { title: 'Identity', text: true, key: row => row.identities?.join(', ') ?? null, cell: row => visible(row.identities.join(', ')) || '–' },
   { title: 'Server', text: true, key: row => row.server ?? null, cell: row => String(row.server) },
   { title: 'Connected', key: row => -row.connected_ms, cell: row => ago(row.connected_ms) },
@@ -107,6 +107,6 @@ export class Sessions {
   }
 }
 
-function ownRow({ id, address, since, requests, latency, ephemerals, watches }) {
-  return { session: id, address, connected_ms: since, packets_received: requests, avg_latency_ms: latency, ephemeral_count: ephemerals, watch_count: watches };
+function ownRow({ id, address, console, since, requests, latency, ephemerals, watches }) {
+  return { session: id, address, console, connected_ms: since, packets_received: requests, avg_latency_ms: latency, ephemeral_count: ephemerals, watch_count: watches };
 }

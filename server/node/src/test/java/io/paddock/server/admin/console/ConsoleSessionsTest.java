@@ -3,11 +3,13 @@ package io.paddock.server.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.common.OpCode;
+import io.paddock.common.Path;
 import io.paddock.common.protocol.RequestHeader;
+import io.paddock.common.protocol.WatchEventType;
+import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.wire.WireInput;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,17 +37,14 @@ class ConsoleSessionsTest {
     }
 
     @Test
-    void anIdlePageLosesItsSessionAndItsConnectionAfterFiveMinutes() {
+    void anIdlePageLosesItsSessionAfterFiveMinutes() {
         browser.freezeTime();
         ConsoleSession visit = visits.begin(CLIENT, browser.eventLoop());
-        ChannelFuture end = visit.stream().send(browser.pipeline().firstContext(), true, false);
         pass(4);
         assertThat(visits.of(visit.token())).as("it asks").isSameAs(visit);
         pass(4);
-        assertThat(browser.isActive()).isTrue();
+        assertThat(sent).as("only the request for the session").hasSize(1);
         pass(2);
-        assertThat(browser.isActive()).isFalse();
-        assertThat(end.isSuccess()).isTrue();
         assertThat(visits.of(visit.token())).isNull();
         RequestHeader last = RequestHeader.read(new WireInput(sent.get(sent.size() - 1)));
         assertThat(last.op()).isEqualTo(OpCode.CLOSE_SESSION);
@@ -58,6 +57,16 @@ class ConsoleSessionsTest {
         assertThat(one.token()).hasSize(22).isNotEqualTo(other.token());
         assertThat(visits.of(null)).isNull();
         assertThat(visits.of("none")).isNull();
+    }
+
+    @Test
+    void unfetchedChangesAreBounded() {
+        ConsoleSession visit = visits.begin(CLIENT, browser.eventLoop());
+        for (int i = 0; i <= ConsoleSession.CHANGES_MAX; i++) {
+            assertThat(visits.of(visit.token())).isSameAs(visit);
+            visit.onEvent(new WatcherEvent(WatchEventType.NODE_DELETED, Path.of("/n" + i)));
+        }
+        assertThat(visits.of(visit.token())).isNull();
     }
 
     @Test

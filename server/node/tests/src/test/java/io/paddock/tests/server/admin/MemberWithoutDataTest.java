@@ -3,7 +3,6 @@ package io.paddock.tests.server.admin;
 import static io.paddock.testsupport.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.FreePorts;
@@ -15,7 +14,6 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -112,8 +110,8 @@ class MemberWithoutDataTest {
             assertThat(response.statusCode()).as("%s %s", command, state).isEqualTo(503);
             assertThat(response.body()).contains("does not have the ensemble's data");
         }
-        // The console's reports need a session, and the member ends the stream that would open one.
-        assertThatThrownBy(() -> console(member, "live")).as(state).hasRootCauseInstanceOf(EOFException.class);
+        // The console's reports need a session, and the member opens none.
+        assertThat(console(member, "live").statusCode()).as(state).isEqualTo(410);
         assertThat(console(member, "story?id=0x1").body()).as(state).contains("This page has no session");
     }
 

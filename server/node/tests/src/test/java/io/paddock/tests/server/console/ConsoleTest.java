@@ -70,12 +70,12 @@ class ConsoleTest {
                     .isEqualTo("one");
             page.ask("children", "path", "/seen");
             client.call(Op.CREATE, Requests.create("/seen/child", null, 0));
-            JsonNode change = page.next().fields();
+            JsonNode change = page.nextChange();
             assertThat(change.get("type").asText()).isEqualTo("NODE_CHILDREN_CHANGED");
             assertThat(change.get("path").asText()).isEqualTo("/seen");
             assertThat(page.ask("children", "path", "/seen").get("all").asInt()).isOne();
             client.call(Op.SET_DATA, Requests.setData("/seen", new byte[1], -1));
-            assertThat(page.next().fields().get("type").asText()).isEqualTo("NODE_DATA_CHANGED");
+            assertThat(page.nextChange().get("type").asText()).isEqualTo("NODE_DATA_CHANGED");
         }
     }
 
@@ -137,6 +137,17 @@ class ConsoleTest {
                                     .get("matching")
                                     .asInt())
                             .isZero());
+        }
+    }
+
+    @Test
+    void aPageThatReconnectsGivesUpItsPreviousSession() throws Exception {
+        try (Page page = new Page(server.url())) {
+            String token = page.ask("live").get("token").asText();
+
+            assertThat(page.ask("changes").get("code").asText()).isEqualTo("ENDED");
+            assertThat(raw(request("POST /console/api/close", "Host: localhost", "X-Paddock-Console: " + token)))
+                    .startsWith("HTTP/1.1 200 ");
         }
     }
 

@@ -5,34 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.BufferedReader;
+import io.paddock.testsupport.Eventually;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Imitates the console page: reads the event stream, and sends requests with the token from that stream. */
+/** Imitates the console page: opens a session, and sends requests with its token. */
 final class Page implements AutoCloseable {
-
-    /** An event of the stream, or {@code end} after the stream has closed. */
-    record Event(String type, JsonNode fields) {}
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient http;
     private final String url;
-    private final InputStream stream;
-    private final BufferedReader events;
     private final JsonNode session;
+    private final ArrayDeque<JsonNode> changes = new ArrayDeque<>();
 
     /** @param headers names and values of more headers for the request that opens the session */
     Page(String url, String... headers) throws IOException, InterruptedException {
@@ -47,13 +44,9 @@ final class Page implements AutoCloseable {
         if (headers.length > 0) {
             live.headers(headers);
         }
-        HttpResponse<InputStream> answer = http.send(live.build(), HttpResponse.BodyHandlers.ofInputStream());
-        assertThat(answer.statusCode()).isEqualTo(200);
-        stream = answer.body();
-        events = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8));
-        Event open = next();
-        assertThat(open.type()).isEqualTo("open");
-        session = open.fields();
+        HttpResponse<String> answer = http.send(live.build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        session = JSON.readTree(answer.body());
     }
 
     String session() {
@@ -73,17 +66,13 @@ final class Page implements AutoCloseable {
         return session.get("token").asText();
     }
 
-    /** Waits for it. */
-    Event next() throws IOException {
-        String type = null;
-        for (String line = events.readLine(); line != null; line = events.readLine()) {
-            if (line.startsWith("event: ")) {
-                type = line.substring(7);
-            } else if (line.startsWith("data: ")) {
-                return new Event(type, JSON.readTree(line.substring(6)));
-            }
-        }
-        return new Event("end", null);
+    /** Waits for the next watch event. */
+    JsonNode nextChange() {
+        Eventually.eventually(Duration.ofSeconds(30), () -> {
+            ask("changes").get("changes").forEach(changes::add);
+            assertThat(changes).isNotEmpty();
+        });
+        return changes.remove();
     }
 
     /** @param parameters names and values */
@@ -150,6 +139,12 @@ final class Page implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        stream.close();
+        try {
+            change("close", "");
+        } catch (ConnectException stopped) {
+            // The session has ended with its server.
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -46,7 +46,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import javax.management.InstanceNotFoundException;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
@@ -310,14 +309,12 @@ class SecretsTest {
         HttpRequest live = HttpRequest.newBuilder(URI.create(api + "live"))
                 .header("x-paddock-console", "none")
                 .build();
-        try (RawClient client = RawClient.session(server.port());
-                Stream<String> events =
-                        http.send(live, HttpResponse.BodyHandlers.ofLines()).body()) {
+        try (RawClient client = RawClient.session(server.port())) {
             plantSessionPassword(client.session().password());
             client.call(Op.AUTH, Requests.auth("digest", "bob:sesame-bob".getBytes(UTF_8)));
             String opened =
-                    events.filter(line -> line.startsWith("data: ")).findFirst().orElseThrow();
-            written.put("console events of " + sid, opened);
+                    http.send(live, HttpResponse.BodyHandlers.ofString()).body();
+            written.put("console session of " + sid, opened);
             String token = opened.replaceFirst(".*\"token\":\"([^\"]+)\".*", "$1");
             console(api, token, "export?path=/app" + sid, null);
             assertThat(written.get("console export?path=/app" + sid)).contains("NO_AUTH");
