@@ -33,6 +33,7 @@ final class PageFiles {
             Map.entry("bytes.js", SCRIPT),
             Map.entry("dialogs.js", SCRIPT),
             Map.entry("editor.js", SCRIPT),
+            Map.entry("drafts.js", SCRIPT),
             Map.entry("delete.js", SCRIPT),
             Map.entry("ensemble.js", SCRIPT),
             Map.entry("verdict.js", SCRIPT),

@@ -1,14 +1,17 @@
 /** Questions in front of the page. Each answers a promise, which is false if the person went back. */
-import { el } from './dom.js';
-import { ask, hasPassword, logIn } from './server.js';
+import { el, visiblePath } from './dom.js';
+import { Draft, PRIVATE_TEXT, draftsOfOthers } from './drafts.js';
+import { ask, hasPassword, logIn, session, write } from './server.js';
+
+export const ESCAPE_REFUSED = 'Your changes are not saved. To discard them, choose Cancel.';
 
 const ACL_SYNTAX = 'One entry per line, as scheme:id:permissions. c create, d delete, r read, w write, a admin. auth::cdrwa stands for your user.';
 
 /**
  * Shows a dialog, and calls `act(form, progress, signal)` when the user confirms. Closing the dialog aborts the signal. If `act` fails, the dialog
- * stays and shows the error. If it returns a list of elements, the dialog shows them as the result.
+ * stays and shows the error. If it returns a list of elements, the dialog shows them as the result. With `isChanged`, the dialog is a `Draft`.
  */
-export function question({ title, body, doIt, danger = false, act }) {
+export function question({ title, body, doIt, danger = false, isChanged, act }) {
   return new Promise(resolve => {
     let done = false;
     const closed = new AbortController();
@@ -18,6 +21,16 @@ export function question({ title, body, doIt, danger = false, act }) {
     const back = el('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel');
     const form = el('form', { method: 'dialog' }, el('h2', {}, title), body, status, problem, el('div', { className: 'buttons' }, back, go));
     const dialog = el('dialog', { 'aria-label': title }, form);
+    const draft = isChanged && new Draft(form, { isChanged, discard: () => dialog.close(), logIn: askLogin });
+    // A page cannot prevent the `cancel` event of a second Escape, so it prevents the key too.
+    for (const type of ['keydown', 'cancel']) {
+      dialog.addEventListener(type, event => {
+        if ((type === 'cancel' || event.key === 'Escape') && isChanged?.()) {
+          event.preventDefault();
+          problem.textContent = ESCAPE_REFUSED;
+        }
+      });
+    }
     form.addEventListener('submit', async event => {
       event.preventDefault();
       const focused = document.activeElement;
@@ -46,6 +59,7 @@ export function question({ title, body, doIt, danger = false, act }) {
     });
     dialog.addEventListener('close', () => {
       closed.abort();
+      draft?.end();
       dialog.remove();
       resolve(done);
     });
@@ -62,6 +76,8 @@ export function field(label, control, hint) {
 export function askLogin() {
   const user = el('input', { name: 'user', autocomplete: 'username', required: true, spellcheck: false, autocapitalize: 'off' });
   const password = el('input', { name: 'password', type: 'password', autocomplete: 'current-password' });
+  /** The user name for which the dialog has warned that it discards edits. */
+  let warned = null;
   return question({
     title: 'Log in',
     body: [
@@ -70,7 +86,15 @@ export function askLogin() {
       field('Password', password),
     ],
     doIt: 'Log in',
-    act: () => logIn('digest', `${user.value}:${password.value}`),
+    act: async () => {
+      const [other] = draftsOfOthers([...session.who, `digest:${user.value}`]);
+      if (other !== undefined && warned !== user.value) {
+        warned = user.value;
+        throw new Error(`This page has an unsaved edit of ${other.author}. To discard it, choose Log in again.`);
+      }
+      await logIn('digest', `${user.value}:${password.value}`);
+      draftsOfOthers(session.who).forEach(draft => draft.discard());
+    },
   });
 }
 
@@ -83,7 +107,7 @@ export function loginHint({ code, message }) {
 const aclText = acl => acl.map(({ scheme, id, permissions }) => `${scheme}:${id}:${permissions}`).join('\n');
 
 function aclArea(acl) {
-  return el('textarea', { name: 'acl', rows: Math.max(3, acl.length + 1), value: aclText(acl), required: true, spellcheck: false });
+  return el('textarea', { name: 'acl', rows: Math.max(3, acl.length + 1), value: aclText(acl), required: true, ...PRIVATE_TEXT });
 }
 
 /** Answers the path of the new znode, or false. */
@@ -93,17 +117,18 @@ export async function askCreate(parent) {
   let suggested = await defaultAcl();
   const acl = aclArea(suggested);
   let created = false;
-  const name = el('input', { name: 'name', required: true, pattern: '[^\\/]+', spellcheck: false, autocapitalize: 'off' });
-  const data = el('textarea', { name: 'data', rows: 5, spellcheck: false });
+  const name = el('input', { name: 'name', required: true, pattern: '[^\\/]+', ...PRIVATE_TEXT, autocapitalize: 'off' });
+  const data = el('textarea', { name: 'data', rows: 5, ...PRIVATE_TEXT });
   const mode = el('select', { name: 'mode' },
     el('option', { value: 'persistent' }, 'persistent'),
     el('option', { value: 'persistent_sequential' }, 'persistent sequential'),
     el('option', { value: 'container' }, 'container (deleted after its last child)'));
   await question({
-    title: `New znode in ${parent}`,
+    title: `New znode in ${visiblePath(parent)}`,
     body: [field('Name', name), field('Data', data), field('Mode', mode),
       field('ACL', acl, `The default follows the ACL of the parent. ${ACL_SYNTAX}`)],
     doIt: 'Create',
+    isChanged: () => name.value !== '' || data.value !== '' || acl.value !== aclText(suggested),
     act: async () => {
       const path = `${parent === '/' ? '' : parent}/${name.value}`;
       const isDefault = acl.value === aclText(suggested);
@@ -115,7 +140,7 @@ export async function askCreate(parent) {
         }
       }
       // The server fills in the default itself, so the parent's password hashes appear in no URL.
-      created = (await ask('create', { path, mode: mode.value, ...(!isDefault && { acl: acl.value }) }, data.value)).path;
+      created = (await write('create', { path, mode: mode.value, ...(!isDefault && { acl: acl.value }) }, data.value)).path;
     },
   });
   return created;
@@ -129,8 +154,9 @@ export function askAcl(path, acl, { czxid, aversion }) {
   let warned = null;
   return question({
     title: 'Edit ACL',
-    body: [el('p', { className: 'path' }, path), field('ACL', list, ACL_SYNTAX)],
+    body: [el('p', { className: 'path' }, visiblePath(path)), field('ACL', list, ACL_SYNTAX)],
     doIt: 'Save',
+    isChanged: () => list.value !== before,
     act: async () => {
       const text = list.value;
       if (text !== before) {

@@ -86,9 +86,23 @@ export function moment(ms, withMilliseconds = false) {
 
 /** Escapes the characters that are invisible or reorder their neighbours, so that one name cannot look like another. Tabs stay. */
 export function visible(text) {
-  return text.replace(/[\u0000-\u0008\u000a-\u001f\u007f-\u009f\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g,
-    character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return text.replace(/[\u0000-\u0008\u000a-\u001f\u007f-\u009f\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g, escaped);
 }
+
+const escaped = character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+
+/**
+ * As `visible`, for a name, a path, or the part of a path from `start` to `end`. A space stays only between two other characters of a name.
+ * Elsewhere a browser would hide it, so it becomes ␣. Other kinds of spaces, and ␣ itself, are escaped.
+ */
+export function visiblePath(path, start = 0, end = path.length) {
+  const isGap = at => ' /'.includes(path[start + at] ?? '/');
+  return visible(path.slice(start, end).replace(/[\p{Zs}␣]/gu,
+    (space, at) => (space !== ' ' ? escaped(space) : isGap(at - 1) || isGap(at + 1) ? '␣' : ' ')));
+}
+
+/** Returns the path that the user has typed. Spaces belong to names, except before the first slash. */
+export const typedPath = text => `/${text.replace(/^\s*\//, '').replace(/\/$/, '')}`;
 
 /** How long ago, roughly. */
 export function ago(ms) {

@@ -1,6 +1,8 @@
 /** Edits the data of a znode as text. Saving changes only the bytes that the user has edited. */
 import { el } from './dom.js';
-import { ask } from './server.js';
+import { ESCAPE_REFUSED, askLogin } from './dialogs.js';
+import { Draft, PRIVATE_TEXT } from './drafts.js';
+import { write } from './server.js';
 
 const RETURN_SYMBOL = 0x240d;
 
@@ -26,42 +28,72 @@ export class Editor {
   #path;
   #stat;
   #text;
-  #onEnd;
+  #end;
   #area;
+  #refusal = null;
+  #conflict = el('p', { className: 'problem', role: 'alert' });
   #problem = el('p', { className: 'problem', role: 'alert' });
 
-  /** Replaces the content of the `card`. Calls `onEnd` after Save or Cancel. */
-  constructor(card, path, stat, text, onEnd) {
+  element;
+
+  /** Calls `onEnd` when the text was saved or discarded. */
+  constructor(path, stat, text, onEnd) {
     this.#path = path;
     this.#stat = stat;
     this.#text = editable(text);
-    this.#onEnd = onEnd;
-    this.#area = el('textarea', { value: this.#text.shown, spellcheck: false, 'aria-label': 'Data', onkeydown: event => this.#onKey(event) });
-    card.replaceChildren(el('h2', {}, 'Data'), this.#area,
-      this.#text.symbol === undefined ? '' : el('p', { className: 'quiet' }, `The data has mixed line endings. ${this.#text.symbol} stands for a carriage return.`),
+    this.#area = el('textarea', { value: this.#text.shown, ...PRIVATE_TEXT, 'aria-label': 'Data', onkeydown: event => this.#onKey(event) });
+    const content = el('div', {}, this.#area,
+      this.#text.symbol !== undefined && el('p', { className: 'quiet' }, `The data has mixed line endings. ${this.#text.symbol} stands for a carriage return.`),
+      this.#conflict,
       this.#problem,
       el('div', { className: 'buttons' },
-        el('button', { type: 'button', onclick: onEnd }, 'Cancel'),
+        el('button', { type: 'button', onclick: () => this.close() }, 'Cancel'),
         el('button', { type: 'button', className: 'primary', onclick: () => this.#save() }, 'Save')));
+    this.element = el('section', { className: 'card data' }, el('h2', {}, 'Data'), content);
+    const draft = new Draft(content, { isChanged: () => this.isChanged, discard: () => this.close(), logIn: askLogin });
+    this.#end = () => {
+      this.#end = () => {}; // The user may cancel while a save is in flight.
+      draft.end();
+      onEnd();
+    };
+  }
+
+  get isChanged() {
+    return this.#area.value !== this.#text.shown;
+  }
+
+  focus() {
     this.#area.focus();
+  }
+
+  close() {
+    this.#end();
   }
 
   /** Warns if the znode with this stat is no longer the one that the user is editing. */
   compare({ czxid, version }) {
-    if (czxid !== this.#stat.czxid) {
-      this.warn('Another client deleted this znode and created it again. Saving will fail.');
-    } else if (version !== this.#stat.version) {
-      this.warn('Another client changed the data. Saving will fail with a version conflict.');
+    this.warn(czxid !== this.#stat.czxid ? 'Another client deleted this znode and created it again. Saving will fail.'
+      : version !== this.#stat.version ? 'Another client changed the data. Saving will fail with a version conflict.' : '');
+  }
+
+  /** Also removes the error of an earlier Save that found no session. */
+  warn(message) {
+    this.#conflict.textContent = message;
+    if (['ENDED', 'SILENT'].includes(this.#refusal?.code)) {
+      this.#report(null);
     }
   }
 
-  warn(message) {
-    this.#problem.textContent = message;
+  #report(refusal) {
+    this.#refusal = refusal;
+    this.#problem.textContent = refusal?.message ?? '';
   }
 
   #onKey(event) {
-    if (event.key === 'Escape') {
-      this.#onEnd();
+    if (event.key === 'Escape' && this.isChanged) {
+      this.#report(new Error(ESCAPE_REFUSED));
+    } else if (event.key === 'Escape') {
+      this.close();
     } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       this.#save();
     }
@@ -70,13 +102,15 @@ export class Editor {
   /** Unchanged text is not written: a write would turn null into empty data, raise the version and fire watches. */
   async #save() {
     const { czxid, version } = this.#stat;
+    this.#area.readOnly = true; // Text that is typed during the write would be lost.
     try {
-      if (this.#area.value !== this.#text.shown) {
-        await ask('data', { path: this.#path, czxid, version }, this.#text.stored(this.#area.value));
+      if (this.isChanged) {
+        await write('data', { path: this.#path, czxid, version }, this.#text.stored(this.#area.value));
       }
-      this.#onEnd();
+      this.close();
     } catch (refusal) {
-      this.warn(refusal.message);
+      this.#report(refusal);
+      this.#area.readOnly = false;
     }
   }
 }

@@ -1,5 +1,5 @@
 /** One znode: its data, who may do what with it, and its stat. It follows the changes of others. */
-import { el, ago, bytes, count, counted, loading, moment, redraw, visible } from './dom.js';
+import { el, ago, bytes, count, counted, loading, moment, redraw, visiblePath } from './dom.js';
 import { bytesView, decode, jsonOf, jsonView, textOf, textView } from './bytes.js';
 import { Children } from './children.js';
 import { askDelete } from './delete.js';
@@ -20,7 +20,9 @@ export class Node {
   #children = new Children();
   #shown = null;
   #form = null;
-  #editor = null;
+  /** The open editors by path. An editor with changes stays open while the user looks at other znodes. */
+  #editors = new Map();
+  #unsaved = el('p', { className: 'caveat unsaved', hidden: true });
   #timer;
 
   constructor(box, tree) {
@@ -35,24 +37,43 @@ export class Node {
 
   show(path, tab) {
     if (path !== this.#path || tab !== this.#tab) {
+      const left = this.#editor;
       this.#path = path;
       this.#tab = tab;
       this.#form = null;
-      this.#editor = null;
       this.#shown = null;
       this.#children.clear();
+      if (left?.isChanged === false) {
+        left.close();
+      }
       this.#drawPending();
     }
     if (tab === 'history') {
-      redraw(this.#box, this.#head(), this.#tabs(), this.#history.element);
+      this.#fill(this.#history.element);
       return this.#history.show(path);
     }
     return this.#load();
   }
 
+  get #editor() {
+    return this.#tab === 'tree' ? this.#editors.get(this.#path) : undefined;
+  }
+
+  /** Draws what needs no response: the editor, or a placeholder. */
   #drawPending() {
-    redraw(this.#box, this.#head(), this.#tabs(), session.token !== null || session.isNew ? loading()
-      : el('p', { className: 'empty' }, 'This page has no session with the server. The znode loads when it has one.'));
+    this.#listUnsaved();
+    this.#fill(this.#editor?.element ?? (session.token !== null || session.isNew ? loading()
+      : el('p', { className: 'empty' }, 'This page has no session with the server. The znode loads when it has one.')));
+  }
+
+  #listUnsaved() {
+    const paths = [...this.#editors].filter(([, editor]) => editor !== this.#editor).map(([path]) => path);
+    this.#unsaved.hidden = paths.length === 0;
+    this.#unsaved.replaceChildren('Unsaved edits:', ...paths.flatMap(path => [' ', el('a', { href: `#tree:${encodeURI(path)}` }, visiblePath(path))]));
+  }
+
+  #fill(...content) {
+    redraw(this.#box, this.#head(), this.#tabs(), this.#unsaved, ...content);
   }
 
   #refreshSoon() {
@@ -74,7 +95,7 @@ export class Node {
       this.#children.load(path);
       const before = this.#shown;
       this.#shown = node;
-      if (this.#editor !== null) {
+      if (this.#editor !== undefined) {
         this.#editor.compare(node.stat);
       } else {
         this.#draw(changed && before !== null && before.stat.mzxid !== node.stat.mzxid);
@@ -82,10 +103,10 @@ export class Node {
     } catch (refusal) {
       if (path !== this.#path || this.#tab !== 'tree' || refusal.code === 'ENDED') {
         return;
-      } else if (this.#editor !== null) {
+      } else if (this.#editor !== undefined) {
         this.#editor.warn(refusal.message); // The user's text stays.
       } else {
-        redraw(this.#box, this.#head(), this.#tabs(), el('p', { className: 'empty' }, refusal.message, refusal.code === 'NO_NODE' && ' If it was deleted, the History tab shows by whom.'),
+        this.#fill(el('p', { className: 'empty' }, refusal.message, refusal.code === 'NO_NODE' && ' If it was deleted, the History tab shows by whom.'),
           refusal.code === 'NO_AUTH' && !hasPassword() ? el('p', {}, el('button', { type: 'button', onclick: askLogin }, 'Log in')) : '');
       }
     }
@@ -95,7 +116,7 @@ export class Node {
     const parts = this.#path.split('/').filter(part => part !== '');
     const way = parts.map((part, depth) => [
       el('span', { className: 'slash' }, '/'),
-      el('a', { href: `#${this.#tab}:${encodeURI(`/${parts.slice(0, depth + 1).join('/')}`)}` }, visible(part)),
+      el('a', { href: `#${this.#tab}:${encodeURI(`/${parts.slice(0, depth + 1).join('/')}`)}` }, visiblePath(part)),
     ]);
     return el('div', { className: 'way' },
       el('a', { className: 'back', href: '#tree', 'aria-label': 'Back to the tree' }, '‹'),
@@ -123,9 +144,7 @@ export class Node {
       counted(stat.children, 'child', 'children'), bytes(stat.bytes), `version ${stat.version}`,
       stat.mtime === 0 ? null : `changed ${ago(stat.mtime)} ago`,
     ].filter(fact => fact !== null);
-    this.#children.keepingScroll(() => redraw(this.#box,
-      this.#head(),
-      this.#tabs(),
+    this.#children.keepingScroll(() => this.#fill(
       el('p', { className: 'facts' }, facts.join(' · '),
         stat.owner !== null && el('a', { className: 'badge', href: `#sessions:${stat.owner}` }, `ephemeral, owner ${stat.owner}`),
         stat.kind !== null && el('span', { className: 'badge' }, stat.kind)),
@@ -220,11 +239,20 @@ export class Node {
   }
 
   #edit(text) {
-    this.#editor = new Editor(this.#box.querySelector('.card.data'), this.#path, this.#shown.stat, text, () => {
-      this.#editor = null;
-      this.#load();
+    const path = this.#path;
+    const editor = new Editor(path, this.#shown.stat, text, () => {
+      const wasShown = editor === this.#editor;
+      this.#editors.delete(path);
+      this.#listUnsaved();
+      if (wasShown) {
+        this.#shown = null;
+        this.#drawPending();
+        this.#load();
+      }
     });
-    this.#box.querySelector('p.buttons').remove();
+    this.#editors.set(path, editor);
+    this.#drawPending();
+    editor.focus();
   }
 
   /** Shows why a dialog could not open. */

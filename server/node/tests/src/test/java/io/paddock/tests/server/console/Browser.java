@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -36,6 +37,7 @@ final class Browser implements AutoCloseable {
     private final WebSocket socket;
     private final AtomicInteger numbers = new AtomicInteger();
     private final Map<Integer, CompletableFuture<JsonNode>> answers = new ConcurrentHashMap<>();
+    private final Semaphore prompts = new Semaphore(0);
     private final List<String> complaints = new ArrayList<>();
 
     static boolean isInstalled() {
@@ -117,6 +119,8 @@ final class Browser implements AutoCloseable {
                 String method = fields.path("method").asText();
                 if (fields.has("id")) {
                     answers.remove(fields.get("id").asInt()).complete(fields);
+                } else if (method.equals("Page.javascriptDialogOpening")) {
+                    prompts.release();
                 } else if (method.equals("Runtime.exceptionThrown")
                         || (method.equals("Log.entryAdded") && isComplaint(fields.at("/params/entry")))) {
                     synchronized (complaints) {
@@ -220,10 +224,31 @@ final class Browser implements AutoCloseable {
     void logIn() {
         if (value("document.getElementById('login').textContent").equals("Log in")) {
             click("button", "Log in to edit");
-            fill("dialog [name=user]", "ann");
-            fill("dialog [name=password]", "secret");
-            press("Enter");
+            enterPassword("ann");
             sees("document.getElementById('login').textContent", "ann");
+        }
+    }
+
+    /** Submits the login dialog, with the password "secret". */
+    void enterPassword(String user) {
+        fill("dialog [name=user]", user);
+        fill("dialog [name=password]", "secret");
+        press("Enter");
+    }
+
+    /** Waits until the browser asks whether to leave the page, and answers. */
+    void answerPrompt(boolean leave) throws InterruptedException {
+        assertThat(prompts.tryAcquire(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .as("the browser asks")
+                .isTrue();
+        call("Page.handleJavaScriptDialog", Map.of("accept", leave));
+    }
+
+    /** Saves a screenshot if {@code -Dconsole.pictures=DIRECTORY} is set. */
+    void picture(String name) throws IOException {
+        String pictures = System.getProperty("console.pictures");
+        if (pictures != null) {
+            screenshot(Files.createDirectories(Path.of(pictures)).resolve(name + ".png"));
         }
     }
 

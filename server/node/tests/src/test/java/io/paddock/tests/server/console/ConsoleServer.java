@@ -56,6 +56,14 @@ final class ConsoleServer implements AutoCloseable {
         Eventually.eventually(Duration.ofSeconds(20), () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
     }
 
+    void stop() {
+        server.stop();
+    }
+
+    void startAgain() {
+        server.startAgain();
+    }
+
     int port() {
         return port;
     }

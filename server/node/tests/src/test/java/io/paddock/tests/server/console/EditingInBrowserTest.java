@@ -262,7 +262,7 @@ class EditingInBrowserTest {
         browser.fill(ACL, acl);
         browser.click("dialog button", "Save");
         browser.sees(DIALOG, message);
-        browser.press("Escape");
+        browser.click("dialog button", "Cancel");
         browser.sees(DIALOG, "undefined");
 
         browser.click("button", "New child");

@@ -85,7 +85,6 @@ class IncidentInBrowserTest {
     void openPage() throws IOException, InterruptedException {
         browser = SHARED.get(directory, started -> {});
         browser.size(1280, 800);
-        // After a plain navigation, the browser would cache the old page with its session and its connection.
         browser.value("location.replace('" + ensemble.url(1) + "?" + ++loads + "')");
         browser.sees("location.search + document.body?.innerText.includes('Log in to edit')", "?" + loads + "true");
     }
@@ -118,16 +117,13 @@ class IncidentInBrowserTest {
                 .isEqualTo("0");
         assertThat(browser.value("document.querySelector('.changes, .sessions, .story, .page').textContent"))
                 .doesNotContain("\u202e", "secret", AccessList.digestId("admin", "secret"));
-        String pictures = System.getProperty("console.pictures");
         for (int width : List.of(390, 1280)) {
             browser.size(width, 800);
             assertThat(
                             browser.value(
                                     "[...document.querySelectorAll('html, .page, .node')].filter(e => e.scrollWidth > e.clientWidth).length"))
                     .isEqualTo("0");
-            if (pictures != null) {
-                browser.screenshot(Files.createDirectories(Path.of(pictures)).resolve(name + "-" + width + ".png"));
-            }
+            browser.picture(name + "-" + width);
         }
     }
 
