@@ -2,7 +2,9 @@ package io.paddock.tests.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.paddock.client.AccessList;
 import io.paddock.server.admin.Word;
 import io.paddock.server.admin.policy.PolicyStatus;
 import io.paddock.testsupport.AclEntry;
@@ -88,6 +90,50 @@ class PolicyOfServerTest {
                                     "0x" + Long.toHexString(root.session().id()))
                             .toString())
                     .contains("/hidden");
+        }
+    }
+
+    @Test
+    void aBrowserReadsAndChangesOnlyWhatThePolicyGrants() throws Exception {
+        assumeTrue(Browser.isInstalled(), "needs Chromium or Chrome in /usr/bin");
+        String ann = "digest:" + AccessList.digestId("ann", "secret");
+        String details = "String(document.querySelector('.node')?.innerText)";
+        try (ConsoleServer server =
+                        start("mode enforce\ngrant /own " + ann + " rw\ngrant /shared " + ann + " r\nend", "");
+                Browser browser = new Browser(file.resolveSibling("profile"))) {
+            try (RawClient root = server.client()) {
+                root.call(Op.AUTH, Requests.auth("digest", "super:test".getBytes(StandardCharsets.UTF_8)));
+                for (String path : List.of("/own", "/shared", "/hidden")) {
+                    root.ok(Op.CREATE, Requests.create(path, ("data of " + path).getBytes(StandardCharsets.UTF_8), 0));
+                }
+            }
+            browser.size(1200, 800);
+            browser.open(server.url() + "#tree:/own");
+            browser.sees(details, "The access policy");
+            browser.click(".node button", "Log in");
+            browser.enterPassword("ann");
+            browser.sees(details, "data of /own");
+            browser.click("button", "Edit data");
+            browser.fill(".data textarea", "changed");
+            browser.click(".data button", "Save");
+            browser.sees(details, "version 1");
+
+            browser.value("location.hash = '#tree:/shared'");
+            browser.sees(details, "data of /shared");
+            browser.click("button", "Edit data");
+            browser.fill(".data textarea", "changed");
+            browser.click(".data button", "Save");
+            browser.sees(details, "The access policy");
+            browser.click(".data button", "Cancel");
+            browser.sees(details, "data of /shared");
+
+            browser.value("location.hash = '#tree:/hidden'");
+            browser.sees(details, "The access policy");
+            browser.sees("document.querySelector('.tree').innerText", "The access policy");
+            assertThat(browser.value("document.body.innerText")).doesNotContain("data of");
+            assertThat(browser.value("document.querySelector('.tree').innerText"))
+                    .doesNotContain("hidden");
+            assertThat(browser.complaints()).isEmpty();
         }
     }
 
