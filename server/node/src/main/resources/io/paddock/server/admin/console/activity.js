@@ -1,5 +1,5 @@
 /** Who asks for what: the busiest clients and paths of the last minute on all servers, and the requests that took long. */
-import { el, ago, brief, bytes, loading, milliseconds, redraw, visible } from './dom.js';
+import { el, ago, brief, bytes, loading, milliseconds, redraw, visiblePath } from './dom.js';
 import { loginHint } from './dialogs.js';
 import { ask, every } from './server.js';
 import { SortableTable, missingServers } from './table.js';
@@ -8,7 +8,7 @@ const MEASURES = { requests: 'Requests', bytes: 'Bytes', time: 'Time' };
 const FIELDS = { requests: 'requests_per_second', bytes: 'bytes_per_second', time: 'ms_per_second' };
 const GROUPS_MAX = 20;
 
-const pathLink = path => el('a', { href: `#tree:${encodeURI(path)}` }, visible(path));
+const pathLink = path => el('a', { href: `#tree:${encodeURI(path)}` }, visiblePath(path));
 
 const SLOW_COLUMNS = [
   { title: 'Time', key: one => one.time, cell: one => `${ago(one.time)} ago` },

@@ -1,10 +1,10 @@
 /** The children of the znode whose data is shown. */
-import { el, count, loading, redraw, visible } from './dom.js';
+import { el, count, loading, redraw, visiblePath } from './dom.js';
 import { stream } from './server.js';
 
 const NAMES_SHOWN = 200;
-/** Up to this size, the listing is read to its end, which sets the watch. */
-const WATCHED_MAX = 1000;
+/** Up to this size, the listing is read to its end, which sets the watch and allows sorting. It arrives in the order of creation. */
+const SORTED_MAX = 2000;
 
 export class Children {
   #abort = new AbortController();
@@ -42,7 +42,7 @@ export class Children {
       for await (const page of stream('children', { path }, signal)) {
         page.names.forEach(name => names.add(name));
         all = page.all;
-        if (all >= WATCHED_MAX && names.size >= NAMES_SHOWN) {
+        if (all > SORTED_MAX && names.size >= NAMES_SHOWN) {
           break;
         }
       }
@@ -54,7 +54,7 @@ export class Children {
     }
     this.#finished = number;
     if (problem === null) {
-      this.#show(path, [...names].sort().slice(0, NAMES_SHOWN), all);
+      this.#show(path, (all > SORTED_MAX ? [...names] : [...names].sort()).slice(0, NAMES_SHOWN), all);
     } else {
       this.#say(el('p', { className: 'empty' }, problem));
     }
@@ -73,10 +73,11 @@ export class Children {
       return;
     }
     this.#title.textContent = `Children (${count(all)})`;
-    this.#note.textContent = names.length < all ? `Showing ${names.length}. Expand the znode in the tree to list and filter all.` : '';
+    const which = all > SORTED_MAX ? `the ${names.length} oldest, in the order of creation` : `the first ${names.length} by name`;
+    this.#note.textContent = names.length < all ? `Showing ${which}. Expand the znode in the tree to list and filter all.` : '';
     if (names.join('/') !== this.#shown) {
       this.#shown = names.join('/');
-      const link = name => el('a', { href: `#tree:${encodeURI(`${path === '/' ? '' : path}/${name}`)}` }, visible(name));
+      const link = name => el('a', { href: `#tree:${encodeURI(`${path === '/' ? '' : path}/${name}`)}` }, visiblePath(name));
       redraw(this.#body, el('ul', {}, names.map(name => el('li', {}, link(name)))));
     }
   }

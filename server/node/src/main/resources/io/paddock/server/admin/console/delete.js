@@ -1,5 +1,5 @@
 /** Deletes a subtree. A large subtree needs several transactions, so everything that can be checked is checked before the first. */
-import { el, count, counted, visible } from './dom.js';
+import { el, count, counted, visible, visiblePath } from './dom.js';
 import { question } from './dialogs.js';
 import { ask, stream } from './server.js';
 
@@ -17,7 +17,7 @@ export async function askDelete(path, czxid) {
   return question({
     title: 'Delete this znode?',
     danger: true,
-    body: [el('p', { className: 'path' }, path), extent],
+    body: [el('p', { className: 'path' }, visiblePath(path)), extent],
     doIt: order(),
     act: async (form, progress, signal) => {
       let total = deleted + below + 1;

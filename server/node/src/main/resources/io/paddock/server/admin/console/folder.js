@@ -31,11 +31,13 @@ export class Folder {
   /** Names whose details are current, or requested. */
   #requested = new Set();
   #wanted = [];
+  #requestsInFlight = 0;
   #abort = null;
   #stale = false;
   #timer;
   #onUpdate;
 
+  /** Calls `onUpdate(folder)` after a listing, and `onUpdate()` after other changes. */
   constructor(path, depth, onUpdate) {
     this.path = path;
     this.depth = depth;
@@ -53,7 +55,8 @@ export class Folder {
 
   /** The text of the head, or null if the head is a filter field. */
   get message() {
-    return this.problem ?? (this.isPending ? 'Loading…' : null);
+    const canLoad = session.token !== null || session.isNew;
+    return this.problem ?? (!this.isPending ? null : canLoad ? 'Loading…' : 'No session with the server.');
   }
 
   get isTruncated() {
@@ -147,6 +150,18 @@ export class Folder {
     return this.#details.get(name);
   }
 
+  /** Makes `details` request the rows again, unless the server has yet to respond. */
+  expireDetails() {
+    if (this.#requestsInFlight === 0) {
+      this.#forgetRequests();
+    }
+  }
+
+  #forgetRequests() {
+    this.#details = new Map([...this.#details].filter(([name]) => this.#requested.has(name)));
+    this.#requested = new Set();
+  }
+
   learn(name, details) {
     this.#details.set(name, { ...this.#details.get(name), ...details });
   }
@@ -157,10 +172,11 @@ export class Folder {
       let left = QUERY_BYTES_MAX - length(this.path);
       const end = this.#wanted.findIndex((name, index) => (left -= length(name)) < 0 || index === ROWS_PER_REQUEST);
       const names = this.#wanted.splice(0, end < 0 ? Infinity : Math.max(1, end));
+      this.#requestsInFlight++;
       ask('rows', { path: this.path, names: names.join('/') }).then(({ rows }) => {
         rows.forEach(row => this.learn(row.name, row));
-        this.#onUpdate(this);
-      }, () => {}); // The rows then show only their names.
+        this.#onUpdate();
+      }, () => {}).finally(() => this.#requestsInFlight--); // After a failure, the next refresh tries again.
     }
   }
 
@@ -220,7 +236,7 @@ export class Folder {
         } else if (this.#names.length === 0 && names.length < page.all) {
           this.#show([...names]);
         }
-        this.#onUpdate(this);
+        this.#onUpdate();
       }
       this.problem = null;
       this.#show(names);
@@ -237,8 +253,7 @@ export class Folder {
     this.isPending = false;
     // A listing may contain a name twice.
     this.#names = names.sort().filter((name, index) => name !== names[index - 1]);
-    this.#details = new Map([...this.#details].filter(([name]) => this.#requested.has(name)));
-    this.#requested = new Set();
+    this.#forgetRequests();
     this.setFilter(this.filter);
   }
 }

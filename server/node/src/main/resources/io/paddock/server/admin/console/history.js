@@ -1,5 +1,5 @@
 /** The changes of a znode or a subtree, newest first, from this server's transaction logs. The znode need not exist. */
-import { el, bytes, counted, moment, redraw, visible } from './dom.js';
+import { el, bytes, counted, moment, redraw, visible, visiblePath } from './dom.js';
 import { field, loginHint } from './dialogs.js';
 import { ask, session } from './server.js';
 import { storyLink } from './story.js';
@@ -111,7 +111,7 @@ function row(change, open) {
   const facts = [mode !== 'persistent' && mode, version !== undefined && `version ${version}`, CAUSES[cause], !change.confirmed && 'perhaps never committed'];
   const who = client === undefined ? ['unknown client'] : [visible(client.identities.join(', ')), client.address];
   return el('li', { className: 'card' },
-    el('p', {}, el('strong', { className: op }, op), ' ', el('a', { className: 'path', href: `#history:${encodeURI(path)}` }, visible(path)),
+    el('p', {}, el('strong', { className: op }, op), ' ', el('a', { className: 'path', href: `#history:${encodeURI(path)}` }, visiblePath(path)),
       facts.filter(Boolean).map(fact => el('span', { className: 'badge' }, fact))),
     el('p', { className: 'who' }, el('time', {}, moment(time, true)), el('span', {}, `zxid ${zxid}`),
       change.session === null && el('span', {}, 'by the server'),

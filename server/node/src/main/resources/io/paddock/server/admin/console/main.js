@@ -1,5 +1,5 @@
 /** The page: which view is shown, who is logged in, and how the server is. */
-import { el } from './dom.js';
+import { el, typedPath, visiblePath } from './dom.js';
 import { Activity } from './activity.js';
 import { askLogin } from './dialogs.js';
 import { Ensemble } from './ensemble.js';
@@ -31,8 +31,7 @@ class TreeView {
   element = el('div', { className: 'split' }, el('section', { className: 'side' }, el('form', {
     onsubmit: event => {
       event.preventDefault();
-      const path = this.#where.value.trim();
-      go(path.startsWith('/') ? path : `/${path}`, this.#tab);
+      go(typedPath(this.#where.value), this.#tab);
       this.#list.focus();
     },
   }, this.#where), this.#list), this.#details);
@@ -107,7 +106,7 @@ function route() {
       link.removeAttribute('aria-current');
     }
   });
-  document.title = next === views.tree && detail.length > 1 ? `${detail} – Paddock` : 'Paddock';
+  document.title = next === views.tree && detail.length > 1 ? `${visiblePath(detail)} – Paddock` : 'Paddock';
 }
 
 async function look() {

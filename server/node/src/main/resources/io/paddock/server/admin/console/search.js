@@ -1,5 +1,5 @@
 /** The Search view: finds znodes by a text in their path or data. */
-import { el, count, counted } from './dom.js';
+import { el, count, counted, typedPath, visiblePath } from './dom.js';
 import { field } from './dialogs.js';
 import { session, stream } from './server.js';
 
@@ -56,7 +56,7 @@ export class Search {
     this.#status.className = 'empty';
     this.#status.textContent = 'Searching…';
     const text = this.#text.value;
-    const path = `/${this.#root.value.trim().replace(/^\/|\/$/g, '')}`;
+    const path = typedPath(this.#root.value);
     const found = new Set();
     let progress = { searched: 0, unreadable: 0, limit: '' };
     const summary = () => `${counted(found.size, 'match', 'matches')} in ${counted(progress.searched, 'znode', 'znodes')}.${
@@ -94,6 +94,6 @@ function row({ path, at, excerpt }, length) {
   const marked = ([before, match, after]) => [before, el('mark', {}, match), after];
   return el('li', {},
     el('a', { className: 'path', href: `#tree:${encodeURI(path)}` },
-      at < 0 ? path : marked([path.slice(0, at), path.slice(at, at + length), path.slice(at + length)])),
+      at < 0 ? visiblePath(path) : marked([visiblePath(path, 0, at), visiblePath(path, at, at + length), visiblePath(path, at + length)])),
     excerpt !== null && el('p', { className: 'excerpt' }, marked(excerpt)));
 }

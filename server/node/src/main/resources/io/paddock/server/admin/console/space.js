@@ -1,5 +1,5 @@
 /** This server's use of tree, heap and disk space, and on request the largest subtrees. */
-import { el, bytes, counted } from './dom.js';
+import { el, bytes, counted, visiblePath } from './dom.js';
 import { ask } from './server.js';
 
 function row(share, low, name, figures) {
@@ -29,7 +29,7 @@ export class Space {
     try {
       const { subtrees, hidden } = await ask('subtrees');
       const list = el('ol', { className: 'bars' }, subtrees.map(one => row(one.bytes / subtrees[0].bytes, false,
-        [one.remainder && el('small', {}, 'the rest of '), el('a', { href: `#tree:${encodeURI(one.path)}` }, one.path)],
+        [one.remainder && el('small', {}, 'the rest of '), el('a', { href: `#tree:${encodeURI(one.path)}` }, visiblePath(one.path))],
         `${bytes(one.bytes)} in ${counted(one.znodes, 'znode', 'znodes')}`)));
       this.#subtrees.replaceChildren(list);
       if (hidden > 0) {

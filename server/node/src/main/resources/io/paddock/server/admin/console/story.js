@@ -1,5 +1,5 @@
 /** One session: its client, what it holds, what happened to it on each server, and why it ended. */
-import { el, count, milliseconds, moment, redraw, visible } from './dom.js';
+import { el, count, milliseconds, moment, redraw, visible, visiblePath } from './dom.js';
 import { loginHint } from './dialogs.js';
 import { ask, session } from './server.js';
 
@@ -56,7 +56,7 @@ function parts({ state, address, identities, timeout_ms: timeout, verdict, event
 /** The story has the ephemerals of a session that has ended. Only this server's own watches are known. */
 function holdings(story, held) {
   const list = (title, paths, all, view) => el('section', { className: 'card held' }, el('h2', {}, title),
-    all === 0 ? el('p', { className: 'empty' }, 'none') : el('ul', {}, paths.map(path => el('li', {}, el('a', { href: `#${view}:${encodeURI(path)}` }, visible(path))))),
+    all === 0 ? el('p', { className: 'empty' }, 'none') : el('ul', {}, paths.map(path => el('li', {}, el('a', { href: `#${view}:${encodeURI(path)}` }, visiblePath(path))))),
     paths.length < all && el('small', {}, `and ${count(all - paths.length)} more`));
   if (!story.refusal && story.state !== 'open') {
     return list('Ephemerals deleted at its end', story.ephemerals, story.ephemeral_count, 'history');

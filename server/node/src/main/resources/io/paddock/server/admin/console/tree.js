@@ -1,8 +1,11 @@
 /** The tree of znodes: its rows, the selection and the keyboard. */
-import { el, brief, bytes, count } from './dom.js';
+import { el, brief, bytes, count, visiblePath } from './dom.js';
 import { Folder } from './folder.js';
 import { VirtualList } from './list.js';
-import { news, session } from './server.js';
+import { every, news, session } from './server.js';
+
+/** The visible rows are read again, not watched: the watches of every row that was ever visible would pile up on the server. */
+const ROWS_REFRESH_MS = 3000;
 
 const parentOf = path => path.slice(0, path.lastIndexOf('/')) || '/';
 export const nameOf = path => path.slice(path.lastIndexOf('/') + 1);
@@ -33,6 +36,8 @@ export class Tree {
     news.addEventListener('change', ({ detail }) => detail.type !== 'NODE_DATA_CHANGED' && this.#folder(detail.path)?.onChange());
     news.addEventListener('open', () => this.reload());
     news.addEventListener('login', () => this.reload());
+    news.addEventListener('lost', () => this.#list.draw());
+    every(ROWS_REFRESH_MS, () => this.#refreshRows());
     if (session.token !== null) {
       this.reload();
     }
@@ -40,10 +45,22 @@ export class Tree {
 
   /** Reads all open folders again, after a new session or a login. */
   reload() {
+    this.#openFolders().forEach(folder => folder.load());
+    this.#list.draw();
+  }
+
+  #openFolders() {
     const folders = [this.#root];
     for (const folder of folders) {
-      folder.load();
       folders.push(...folder.open.map(child => child.folder));
+    }
+    return folders;
+  }
+
+  #refreshRows() {
+    if (session.token !== null && this.#box.clientHeight > 0) {
+      this.#openFolders().forEach(folder => folder.expireDetails());
+      this.#list.draw();
     }
   }
 
@@ -78,9 +95,9 @@ export class Tree {
     }
   }
 
-  #onUpdate(folder) {
-    if (folder.loading === null && folder.message === null) {
-      this.#learn(folder.path, { children: folder.all });
+  #onUpdate(listed) {
+    if (listed?.message === null) {
+      this.#learn(listed.path, { children: listed.all });
     }
     this.#list.draw();
   }
@@ -193,7 +210,7 @@ export class Tree {
     const [twist, label, much] = row.children;
     twist.textContent = node?.children > 0 && folder !== null ? '›' : '';
     twist.classList.toggle('open', open);
-    label.textContent = name;
+    label.textContent = visiblePath(name);
     much.textContent = node?.children > 0 ? brief(node.children) : node?.bytes > 0 ? bytes(node.bytes) : '';
     much.title = node?.children > 0 ? 'children' : 'data';
     if (path === this.#selected) {

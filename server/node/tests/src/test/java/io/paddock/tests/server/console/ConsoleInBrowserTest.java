@@ -187,7 +187,7 @@ class ConsoleInBrowserTest {
                 IntStream.range(0, 100_000).mapToObj("n%06d"::formatted).toList(),
                 5000);
         go("/large");
-        browser.sees(CHILDREN, "Showing 200.");
+        browser.sees(CHILDREN, "Showing the 200 oldest");
         assertThat(browser.value(CHILDREN)).contains("Children (100,000)");
         go("/large/n050000");
         browser.sees(ROWS, "n050000");
