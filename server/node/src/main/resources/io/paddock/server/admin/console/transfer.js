@@ -1,5 +1,5 @@
 /** Downloads the data of a znode, and exports and imports subtrees. */
-import { el, bytes, count, counted, visible } from './dom.js';
+import { el, bytes, count, counted, visible, visiblePath } from './dom.js';
 import { field, question } from './dialogs.js';
 import { FILE_BYTES_MAX, createRecord, isValidPath, quote, readExport, recordOf, sortedLines } from './export-file.js';
 import { counterAdvancer, numbersByParent } from './sequence.js';
@@ -33,14 +33,14 @@ export async function download(path) {
 /** Lists the first entries, and counts the others. */
 function problemList(entries, total) {
   return total > 0 && el('ul', { className: 'problems', tabIndex: 0 },
-    entries.map(([path, reason]) => el('li', {}, el('span', { className: 'path' }, path), reason && el('small', {}, reason))),
+    entries.map(([path, reason]) => el('li', {}, el('span', { className: 'path' }, visiblePath(path)), reason && el('small', {}, reason))),
     total > entries.length && el('li', {}, `and ${count(total - entries.length)} more`));
 }
 
 export function askExport(path) {
   return question({
     title: 'Export this subtree',
-    body: [el('p', { className: 'path' }, path),
+    body: [el('p', { className: 'path' }, visiblePath(path)),
       el('p', {}, 'The file holds the data and ACL of each znode that you can read. The console and zkCli.sh can import it.')],
     doIt: 'Export',
     act: (form, progress, signal) => runExport(path, progress, signal),
@@ -128,11 +128,11 @@ export async function askImport(selected) {
       el('label', { className: 'check' }, overwrite, 'Replace the data and ACL of existing znodes')],
     doIt: 'Import',
     act: async (form, progress, signal) => {
-      const root = target.value.trim(); // As shown now: the check of the file may still change the field.
+      const root = target.value; // As shown now: the check of the file may still change the field.
       const exported = await reading.catch(() => {
         throw new Error('Nothing was imported. Correct the file, and choose it again.');
       });
-      if (root !== target.value.trim()) {
+      if (root !== target.value) {
         throw new Error('Nothing was imported. Check the destination, and choose Import again.');
       }
       const report = await runImport(exported, root, overwrite.checked, progress, signal);

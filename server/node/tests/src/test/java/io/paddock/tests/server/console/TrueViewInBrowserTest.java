@@ -8,7 +8,11 @@ import io.paddock.client.BlockingClient;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.common.Acl;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Program;
+import io.paddock.testsupport.SuperUser;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +63,7 @@ class TrueViewInBrowserTest {
 
     @BeforeEach
     void openPage() throws IOException, InterruptedException {
-        server = new ConsoleServer();
+        server = new ConsoleServer(SuperUser.LINE);
         connection = Client.open(server.connectString());
         client = connection.blocking();
         client.create(NewNode.persistent("/app").data("stored"));
@@ -107,7 +111,9 @@ class TrueViewInBrowserTest {
 
         server.createAll("/app", descending(7000, 500), 500);
         browser.sees(CHILDREN, "Children (2,500)");
-        assertThat(browser.value(CHILDREN)).contains("n9000", "n8801", "the 200 oldest").doesNotContain("n8800");
+        assertThat(browser.value(CHILDREN))
+                .contains("n9000", "n8801", "the 200 oldest")
+                .doesNotContain("n8800");
         browser.picture("many-children");
     }
 
@@ -154,6 +160,18 @@ class TrueViewInBrowserTest {
     }
 
     @Test
+    void anImportKeepsTheSpaceAtTheEndOfItsDestination() throws Exception {
+        Path file = Files.writeString(directory.resolve("spaces.jsonl"), """
+                {"export":1,"root":"/old"}
+                {"path":"/","data":"imported","acl":[{"scheme":"world","id":"anyone","perms":31}]}
+                """);
+        browser.logIn();
+
+        assertThat(browser.importFile(file, "/app ")).contains("Created 1,");
+        assertThat(client.getData("/app ").text()).isEqualTo("imported");
+    }
+
+    @Test
     void withoutAQuorumTheTreeSaysWhyItIsEmpty() throws Exception {
         try (ConsoleEnsemble ensemble = new ConsoleEnsemble(directory.resolve("ensemble"), 0, (settings, id) -> {})) {
             ensemble.stop(2);
@@ -190,6 +208,20 @@ class TrueViewInBrowserTest {
             browser.sees(BODY, "digest:ann");
             assertThat(browser.value(marks)).isEqualTo("application,this page,web console");
             browser.picture("sessions");
+
+            List<String> options = List.of(
+                    "-XX:TieredStopAtLevel=1", "-cp", Installation.paddock().classPathArgument());
+            String table = Program.java(
+                            options,
+                            "io.paddock.server.command.PaddockMain",
+                            "sessions",
+                            "--server",
+                            "http://127.0.0.1:" + server.port())
+                    .env("ZOO_AUTH", SuperUser.AUTH)
+                    .succeed();
+            assertThat(table.lines().filter(line -> line.endsWith("(web console)")))
+                    .hasSize(2)
+                    .anyMatch(line -> line.contains(other.session()));
         }
     }
 }
