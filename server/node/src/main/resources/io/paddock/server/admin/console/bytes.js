@@ -5,6 +5,8 @@ import { VirtualList } from './list.js';
 /** Longer JSON is laid out, and stays without colours. */
 const COLOURED_MAX = 200_000;
 const TOKENS = /("(?:[^"\\]|\\.)*")(\s*:)?|(-?\d[\d.eE+-]*)|(true|false|null)|[^"\d\-tfn]+|./g;
+/** A part of a long text: up to 200 whole lines. */
+const BLOCK = /(?:[^\n]*\n|[^\n]+){1,200}/g;
 const BYTES_PER_LINE = 16;
 /** Or the blanks of what is deeply nested would grow with the square of its length. */
 const INDENTS_MAX = 40;
@@ -58,20 +60,28 @@ function layOut(text) {
 }
 
 export function jsonView(text) {
-  const view = el('pre', { className: 'text json', tabIndex: 0 });
-  if (text.length > COLOURED_MAX) {
-    view.textContent = text;
-    return view;
-  }
-  for (const [part, string, colon, number, word] of text.matchAll(TOKENS)) {
-    const kind = colon !== undefined ? 'key' : string !== undefined ? 'string' : number !== undefined ? 'number' : word !== undefined ? 'word' : null;
-    view.append(kind === null ? part : el('span', { className: kind }, part));
-  }
-  return view;
+  return blocksView('text json', text, text.length > COLOURED_MAX ? plain : coloured);
 }
 
 export function textView(text) {
-  return el('pre', { className: 'text', tabIndex: 0 }, text);
+  return blocksView('text', text, plain);
+}
+
+const plain = text => text;
+
+function coloured(text) {
+  const tokens = document.createDocumentFragment();
+  for (const [part, string, colon, number, word] of text.matchAll(TOKENS)) {
+    const kind = colon !== undefined ? 'key' : string !== undefined ? 'string' : number !== undefined ? 'number' : word !== undefined ? 'word' : null;
+    tokens.append(kind === null ? part : el('span', { className: kind }, part));
+  }
+  return tokens;
+}
+
+/** The layout of 100,000 lines stops the page for seconds. With blocks, the browser lays out only the lines near the visible ones. */
+function blocksView(className, text, format) {
+  const [first = '', ...rest] = text.match(BLOCK) ?? [];
+  return el('pre', { className, tabIndex: 0 }, el('span', {}, format(first)), rest.map(block => el('span', { className: 'later' }, format(block))));
 }
 
 /** Places, bytes and letters; only the lines that are seen exist. */

@@ -316,6 +316,19 @@ class ConsoleInBrowserTest {
         go("/catalogue");
 
         browser.sees("document.querySelector('.json').textContent.slice(-20)", "\"end\": []");
+        // Unlike textContent, innerText has only the text that the browser has laid out.
+        String laidOut = "document.querySelector('.json').innerText";
+        assertThat(Integer.parseInt(browser.value(laidOut + ".length"))).isLessThan(20_000);
+        browser.sees("document.querySelector('.json').scrollTop = 1e9; " + laidOut, "\"end\": []");
+        browser.picture("long-json");
+        assertThat(browser.value("""
+                        (view => {
+                          const lines = view.textContent.split('\\n').length;
+                          getSelection().setBaseAndExtent(view, 0, view, 2);
+                          const selected = getSelection().toString();
+                          getSelection().empty();
+                          return `${lines} ${view.textContent.startsWith(selected)} ${selected.length > 1000}`;
+                        })(document.querySelector('.json'))""")).as("lines, and whether a copy is exact").isEqualTo("100005 true true");
     }
 
     @Test
