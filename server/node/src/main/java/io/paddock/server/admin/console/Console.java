@@ -146,18 +146,14 @@ public final class Console implements WebPages {
         }
     }
 
-    /** A page that has lost contact sends its previous token, so that a page never occupies two sessions. */
+    /** A page whose poll has failed sends its token again. It continues with that session, and stays logged in. */
     private CompletableFuture<AdminHttpResponse> open(FullHttpRequest request, Sender sender, Channel channel) {
         Credentials credentials = tree.admit(sender, request.headers());
-        ConsoleSession previous = sessions.of(request.headers().get(SameOriginCheck.HEADER));
-        if (previous != null) {
-            previous.close();
+        ConsoleSession session = sessions.of(request.headers().get(SameOriginCheck.HEADER));
+        if (session == null || !session.credentials().isPresentedBy(sender)) {
+            session = sessions.begin(credentials, channel.eventLoop());
         }
-        ConsoleSession session = sessions.begin(credentials, channel.eventLoop());
-        return session.opened().thenApply(fields -> {
-            if (!channel.isActive()) {
-                session.close(); // No page will learn the token.
-            }
+        return session.describe().thenApply(fields -> {
             fields.put("dataBytesMax", dataBytesMax);
             return ok(fields);
         });

@@ -42,12 +42,13 @@ final class ConsoleSession implements TreeClient.Listener {
 
     private final String token;
     private final TreeClient tree;
-    private final CompletableFuture<Map<String, Object>> opened = new CompletableFuture<>();
+    private final CompletableFuture<ConnectResponse> opened = new CompletableFuture<>();
     private final Set<WatcherEvent> changes = new LinkedHashSet<>();
     private final Consumer<ConsoleSession> closeListener;
     private final Credentials credentials;
     private final LongSupplier nanos;
     private long lastActivityNanos;
+    private boolean isUsed;
 
     /** The session ID; 0 until the session is open. */
     private long id;
@@ -120,8 +121,15 @@ final class ConsoleSession implements TreeClient.Listener {
     }
 
     /** Completes with the token and the properties of the session, or fails with a {@link Refusal} if the server opens none. */
-    CompletableFuture<Map<String, Object>> opened() {
-        return opened;
+    CompletableFuture<Map<String, Object>> describe() {
+        return opened.thenApply(session -> {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("token", token);
+            fields.put("session", "0x" + Long.toHexString(id));
+            fields.put("readOnly", session.readOnly());
+            fields.put("who", identityNames());
+            return fields;
+        });
     }
 
     /** Returns the watch events since the previous call. */
@@ -137,6 +145,12 @@ final class ConsoleSession implements TreeClient.Listener {
     /** Records that the page has sent a request. */
     void recordActivity(long nowNanos) {
         lastActivityNanos = nowNanos;
+        isUsed = true;
+    }
+
+    /** Returns true once a page has sent a request with the token. */
+    boolean isUsed() {
+        return isUsed;
     }
 
     long lastActivityNanos() {
@@ -156,18 +170,13 @@ final class ConsoleSession implements TreeClient.Listener {
 
     void close() {
         tree.close();
-        onEnd("The session was closed before it opened");
+        onEnd("The server did not open a session in time");
     }
 
     @Override
     public void onOpen(ConnectResponse session) {
         id = session.sessionId();
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("token", token);
-        fields.put("session", "0x" + Long.toHexString(id));
-        fields.put("readOnly", session.readOnly());
-        fields.put("who", identityNames());
-        opened.complete(fields);
+        opened.complete(session);
     }
 
     @Override

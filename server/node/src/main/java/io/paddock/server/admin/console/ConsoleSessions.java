@@ -20,13 +20,19 @@ final class ConsoleSessions {
 
     private static final int MAX = 32;
     private static final int TOKEN_BYTES = 16;
-    private static final long TICK_SECONDS = 15;
+    private static final long TICK_SECONDS = 5;
 
     /**
      * A page that is not visible sends no requests. Its session is closed after this idle time, and the page reconnects when it is used
      * again. The timeout also ends the session of a browser that has crashed.
      */
     private static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+    /**
+     * A page uses its token at once. A page that never got its token cannot close the session, and asks for another every 2 s. With only the
+     * idle timeout, one such page would take all sessions.
+     */
+    private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final InProcessConnector connector;
     private final LongSupplier nanos;
@@ -85,7 +91,7 @@ final class ConsoleSessions {
     private void tick() {
         long nowNanos = nanos.getAsLong();
         for (ConsoleSession session : List.copyOf(byToken.values())) {
-            if (nowNanos - session.lastActivityNanos() > IDLE_NANOS_MAX) {
+            if (nowNanos - session.lastActivityNanos() > (session.isUsed() ? IDLE_NANOS_MAX : UNUSED_NANOS_MAX)) {
                 session.close();
             }
         }

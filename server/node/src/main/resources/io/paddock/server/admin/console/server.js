@@ -21,6 +21,9 @@ export const session = { isNew: true, token: null, id: null, readOnly: false, wh
 const AGAIN_MS = 2000;
 const POLL_MS = 500;
 
+/** Unlike `session.token`, it stays after a failed poll, so that a running import or delete continues if the session still exists. */
+let lastToken = null;
+
 const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
 
 function url(question, parameters = {}) {
@@ -33,12 +36,12 @@ function url(question, parameters = {}) {
 }
 
 /** Sends a GET request, or a POST request if there is a body. Returns the response unless the server refused. */
-export const request = (question, parameters, body, signal) => send(url(question, parameters), session.token, { body, signal });
+export const request = (question, parameters, body, signal) => send(url(question, parameters), { body, signal });
 
-async function send(address, token, options = {}) {
+async function send(address, options) {
   const response = await fetch(address, {
     method: options.body === undefined ? 'GET' : 'POST',
-    headers: { 'x-paddock-console': token ?? 'none' },
+    headers: { 'x-paddock-console': lastToken ?? 'none' },
     cache: 'no-store', // The cache would make equal requests of different tabs wait for each other.
     ...options,
   }).catch(() => {
@@ -147,13 +150,12 @@ function tell(type, detail) {
 
 /** Keeps a session, for as long as the page is there. */
 export async function live() {
-  let token = null;
-  addEventListener('pagehide', () => token !== null && send(url('close'), token, { body: '', keepalive: true }).catch(() => {}));
+  addEventListener('pagehide', () => lastToken !== null && send(url('close'), { body: '', keepalive: true }).catch(() => {}));
   for (;;) {
     try {
-      const opened = await (await send(url('live'), token)).json();
-      ({ token } = opened);
-      Object.assign(session, { isNew: false, token, id: opened.session, readOnly: opened.readOnly, who: opened.who, dataBytesMax: opened.dataBytesMax });
+      const { token, session: id, readOnly, who, dataBytesMax } = await ask('live');
+      lastToken = token;
+      Object.assign(session, { isNew: false, token, id, readOnly, who, dataBytesMax });
       tell('open');
       await followChanges();
     } catch (refusal) {

@@ -31,8 +31,12 @@ class ConsoleSessionsTest {
             new ConsoleSessions((from, identities, visitor) -> sent::add, () -> nowNanos);
 
     private void pass(int minutes) {
-        nowNanos += TimeUnit.MINUTES.toNanos(minutes);
-        browser.advanceTimeBy(minutes, TimeUnit.MINUTES);
+        passSeconds(TimeUnit.MINUTES.toSeconds(minutes));
+    }
+
+    private void passSeconds(long seconds) {
+        nowNanos += TimeUnit.SECONDS.toNanos(seconds);
+        browser.advanceTimeBy(seconds, TimeUnit.SECONDS);
         browser.runScheduledPendingTasks();
     }
 
@@ -40,6 +44,7 @@ class ConsoleSessionsTest {
     void anIdlePageLosesItsSessionAfterFiveMinutes() {
         browser.freezeTime();
         ConsoleSession visit = visits.begin(CLIENT, browser.eventLoop());
+        assertThat(visits.of(visit.token())).isSameAs(visit);
         pass(4);
         assertThat(visits.of(visit.token())).as("it asks").isSameAs(visit);
         pass(4);
@@ -57,6 +62,24 @@ class ConsoleSessionsTest {
         assertThat(one.token()).hasSize(22).isNotEqualTo(other.token());
         assertThat(visits.of(null)).isNull();
         assertThat(visits.of("none")).isNull();
+    }
+
+    /** A page that never gets its token asks again every 2 s. */
+    @Test
+    void sessionsThatNoPageUsesDoNotPileUp() {
+        browser.freezeTime();
+        ConsoleSession used = visits.begin(CLIENT, browser.eventLoop());
+        assertThat(visits.of(used.token())).isSameAs(used);
+        List<ConsoleSession> unused = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            unused.add(visits.begin(CLIENT, browser.eventLoop()));
+            passSeconds(2);
+        }
+
+        assertThat(unused)
+                .filteredOn(session -> visits.of(session.token()) != null)
+                .hasSizeBetween(1, 8);
+        assertThat(visits.of(used.token())).isSameAs(used);
     }
 
     @Test

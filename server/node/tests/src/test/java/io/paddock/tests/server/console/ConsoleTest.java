@@ -141,13 +141,15 @@ class ConsoleTest {
     }
 
     @Test
-    void aPageThatReconnectsGivesUpItsPreviousSession() throws Exception {
+    void aPageThatReconnectsKeepsItsSessionUntilItClosesIt() throws Exception {
         try (Page page = new Page(server.url())) {
-            String token = page.ask("live").get("token").asText();
+            page.change("login", "returning:secret");
+            JsonNode again = page.ask("live");
+            assertThat(again.get("session").asText()).isEqualTo(page.session());
+            assertThat(again.at("/who/0").asText()).isEqualTo("digest:returning");
 
+            page.change("close", "");
             assertThat(page.ask("changes").get("code").asText()).isEqualTo("ENDED");
-            assertThat(raw(request("POST /console/api/close", "Host: localhost", "X-Paddock-Console: " + token)))
-                    .startsWith("HTTP/1.1 200 ");
         }
     }
 

@@ -184,6 +184,9 @@ class HttpsTest {
                 read.header("x-paddock-console", page.token());
                 assertThat(send(ann, read)).isEqualTo("secret");
                 assertThat(send(own, read)).as("the token alone").contains("another client certificate");
+                HttpRequest.Builder resume =
+                        HttpRequest.newBuilder(URI.create(url + "api/live")).header("x-paddock-console", page.token());
+                assertThat(send(own, resume)).contains("x509:CN=server").doesNotContain("CN=ann");
                 assertThat(send(ann, read.header("origin", "https://site.example")))
                         .contains("Only the console itself");
             }

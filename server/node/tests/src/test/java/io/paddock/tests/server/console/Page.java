@@ -47,6 +47,7 @@ final class Page implements AutoCloseable {
         HttpResponse<String> answer = http.send(live.build(), HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         session = JSON.readTree(answer.body());
+        ask("changes"); // The server soon closes a session that no page has used.
     }
 
     String session() {
