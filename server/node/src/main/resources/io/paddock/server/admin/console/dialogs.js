@@ -14,23 +14,25 @@ const ACL_SYNTAX = 'One entry per line, as scheme:id:permissions. c create, d de
 export function question({ title, body, doIt, danger = false, isChanged, act }) {
   return new Promise(resolve => {
     let done = false;
+    let isLeaving = false;
+    const leave = () => {
+      isLeaving = true;
+      dialog.close();
+    };
     const closed = new AbortController();
     const status = el('p', { className: 'progress', role: 'status' });
     const problem = el('p', { className: 'problem', role: 'alert' });
     const go = el('button', { className: danger ? 'danger' : 'primary', type: 'submit' }, doIt);
-    const back = el('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel');
+    const back = el('button', { type: 'button', onclick: leave }, 'Cancel');
     const form = el('form', { method: 'dialog' }, el('h2', {}, title), body, status, problem, el('div', { className: 'buttons' }, back, go));
     const dialog = el('dialog', { 'aria-label': title }, form);
-    const draft = isChanged && new Draft(form, { isChanged, discard: () => dialog.close(), logIn: askLogin });
-    // A page cannot prevent the `cancel` event of a second Escape, so it prevents the key too.
-    for (const type of ['keydown', 'cancel']) {
-      dialog.addEventListener(type, event => {
-        if ((type === 'cancel' || event.key === 'Escape') && isChanged?.()) {
-          event.preventDefault();
-          problem.textContent = ESCAPE_REFUSED;
-        }
-      });
-    }
+    const draft = isChanged && new Draft(form, { isChanged, discard: leave, logIn: askLogin });
+    dialog.addEventListener('cancel', event => {
+      if (isChanged?.()) {
+        event.preventDefault();
+        problem.textContent = ESCAPE_REFUSED;
+      }
+    });
     form.addEventListener('submit', async event => {
       event.preventDefault();
       const focused = document.activeElement;
@@ -44,11 +46,11 @@ export function question({ title, body, doIt, danger = false, isChanged, act }) 
         done = true;
         if (Array.isArray(result)) {
           const report = el('div', { id: 'report' }, result);
-          const close = el('button', { type: 'button', className: 'primary', 'aria-describedby': report.id, onclick: () => dialog.close() }, 'Close');
+          const close = el('button', { type: 'button', className: 'primary', 'aria-describedby': report.id, onclick: leave }, 'Close');
           form.replaceChildren(form.firstChild, report, el('div', { className: 'buttons' }, close));
           close.focus();
         } else {
-          dialog.close();
+          leave();
         }
       } catch (refusal) {
         status.textContent = '';
@@ -58,6 +60,10 @@ export function question({ title, body, doIt, danger = false, isChanged, act }) 
       }
     });
     dialog.addEventListener('close', () => {
+      if (!isLeaving && isChanged?.()) {
+        dialog.showModal(); // A page cannot prevent a second Escape, or a second Back on a phone.
+        return;
+      }
       closed.abort();
       draft?.end();
       dialog.remove();

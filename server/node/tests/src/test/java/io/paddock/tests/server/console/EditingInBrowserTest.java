@@ -86,7 +86,7 @@ class EditingInBrowserTest {
             started.sees("String(document.body?.innerText)", "Log in to edit");
             started.logIn();
         });
-        browser.value("document.querySelector('dialog')?.close()");
+        browser.value("document.querySelector('dialog .buttons button')?.click()");
         browser.sees(DIALOG, "undefined");
     }
 

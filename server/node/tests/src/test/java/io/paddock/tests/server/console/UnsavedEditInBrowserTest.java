@@ -84,6 +84,14 @@ class UnsavedEditInBrowserTest {
         assertThat(browser.value(TEXTS)).isEmpty();
     }
 
+    /** A browser lets a page refuse only the first Escape. */
+    private void insistOnEscape() {
+        for (int i = 0; i < 3; i++) {
+            browser.press("Escape");
+        }
+        browser.sees("Boolean(document.querySelector('dialog:modal'))", "true");
+    }
+
     private String storedData(String path) throws InterruptedException {
         try (Client later = Client.open(server.connectString())) {
             return later.blocking().getData(path).text();
@@ -98,6 +106,26 @@ class UnsavedEditInBrowserTest {
         browser.click(".locked button", "Log in");
         browser.enterPassword("ann");
         browser.sees(TEXTS, DRAFT);
+        browser.click(".data button", "Save");
+
+        browser.sees(BODY, "version 1");
+        assertThat(storedData("/app")).isEqualTo(DRAFT);
+    }
+
+    @Test
+    void aFailedPollKeepsTheLoginAndTheEdit() throws Exception {
+        edit();
+        String who = browser.value("""
+                import('./server.js').then(({ ask, news, session }) => new Promise((resolve, reject) => {
+                  const real = fetch;
+                  window.fetch = (url, options) => (url.pathname.endsWith('/changes') ? Promise.reject() : real(url, options));
+                  news.addEventListener('lost', () => {
+                    window.fetch = real;
+                    ask('node', { path: '/app' }).catch(reject); // As the next batch of a running import would.
+                  }, { once: true });
+                  news.addEventListener('open', () => resolve(session.who.join()), { once: true });
+                }))""");
+        assertThat(who).isEqualTo("digest:ann");
         browser.click(".data button", "Save");
 
         browser.sees(BODY, "version 1");
@@ -122,14 +150,15 @@ class UnsavedEditInBrowserTest {
         browser.click("button", "New child");
         browser.fill("dialog [name=name]", "child");
         browser.fill("dialog [name=data]", DRAFT);
-        for (int i = 0; i < 3; i++) {
-            browser.press("Escape");
-        }
+        insistOnEscape();
         browser.sees(BODY, "To discard them, choose Cancel.");
         restart();
         browser.picture("dialog-after-restart");
+        insistOnEscape();
         browser.click(".locked button", "Log in");
         browser.enterPassword("ann");
+        browser.sees("document.querySelectorAll('dialog').length + " + TEXTS, "1" + DRAFT);
+        insistOnEscape();
         browser.click("dialog button", "Create");
 
         browser.sees("location.hash", "/app/child");
