@@ -33,7 +33,7 @@ public final class LeaderGrace {
 
         private boolean isWaiting;
 
-        /** True while an older follower may not serve. It acknowledges no new proposal until then, so it is part of no quorum. */
+        /** True while an older follower may not serve. It acknowledges no new proposal until then. */
         boolean isWaiting() {
             return isWaiting;
         }

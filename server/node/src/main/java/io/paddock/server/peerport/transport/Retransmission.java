@@ -32,8 +32,7 @@ public record Retransmission(int giveUpMs, long leaderTimeoutMs) {
     /** The channel must use epoll. */
     void applyTo(Channel channel) {
         trySet(channel, THIN_LINEAR_TIMEOUTS, 1);
-        // Without a user timeout, Linux gives up after a number of attempts, and shorter waits would use them up
-        // sooner.
+        // Without a user timeout, Linux resends data only a number of times, and shorter waits use those up sooner.
         if (trySet(channel, EpollChannelOption.TCP_USER_TIMEOUT, giveUpMs)) {
             trySet(channel, RTO_MAX_MS, (int) Math.min(Math.max(leaderTimeoutMs, ZabOptions.SILENCE_MS), giveUpMs));
         }
