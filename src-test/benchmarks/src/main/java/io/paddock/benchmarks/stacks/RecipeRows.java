@@ -40,6 +40,8 @@ import org.apache.zookeeper.CreateMode;
 /** The recipes. Each contender has its own session and thread, and releases what it gets at once. */
 final class RecipeRows {
 
+    static final String CONTENDERS = "contenders";
+
     private static final int LEASES = 3;
 
     /** Returns the step of one contender. */
@@ -98,7 +100,7 @@ final class RecipeRows {
                             }
                         })
                         .withFsyncs(1),
-                new Row("recipe-selector", 2, "contenders", RecipeRows::paddockSelectors, RecipeRows::curatorSelectors)
+                new Row("recipe-selector", 2, CONTENDERS, RecipeRows::paddockSelectors, RecipeRows::curatorSelectors)
                         .withFsyncs(1),
                 contended(
                         "sequential-name",
@@ -184,7 +186,7 @@ final class RecipeRows {
             String name, int size, Contender<Client> paddock, Contender<CuratorFramework> curator) {
         Job ours = f -> f.contenders(session -> paddock.of(f.client(session), f.path + "/recipe"));
         Job theirs = f -> f.contenders(session -> curator.of(f.curator(session), f.path + "/recipe"));
-        return new Row("recipe-" + name, size, "contenders", ours, curator == null ? null : theirs);
+        return new Row("recipe-" + name, size, CONTENDERS, ours, curator == null ? null : theirs);
     }
 
     private static Step turn(Lock lock) {

@@ -107,7 +107,7 @@ public final class StackBenchmark {
                 long compiled = compilerNanos();
                 runRound(options.seconds(), false);
                 compiling = compilerNanos() - compiled > COMPILER_SHARE_MAX * (System.nanoTime() - roundStart);
-            } while (compiling && System.nanoTime() - start < secondsMax * 1e9);
+            } while (compiling && System.nanoTime() - start < (secondsMax - options.seconds()) * 1e9);
         }
     }
 
@@ -177,14 +177,18 @@ public final class StackBenchmark {
      */
     private void runFirstPass(List<Row> rows) {
         double seconds = options.warmSeconds() * Math.max(1, FIRST_PASS_ROWS_MIN / rows.size());
+        Work<Void> unmeasured = stacks -> {
+            for (Series series : stacks) {
+                series.runRound(seconds, false);
+            }
+            return null;
+        };
         for (Row row : rows) {
             try {
-                withSeries(row, row.size(), stacks -> {
-                    for (Series series : stacks) {
-                        series.runRound(seconds, false);
-                    }
-                    return null;
-                });
+                withSeries(row, row.size(), unmeasured);
+                if (row.unit().equals(RecipeRows.CONTENDERS)) { // Conflicts and waiting have code of their own.
+                    withSeries(row, SCALE * row.size(), unmeasured);
+                }
             } catch (Exception e) {
                 System.err.println("The warm-up of " + row.name() + " has failed: " + e);
             }
