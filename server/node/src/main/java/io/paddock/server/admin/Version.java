@@ -75,7 +75,9 @@ public final class Version {
 
     private static Properties load() {
         Properties build = new Properties();
-        try (InputStream in = Version.class.getResourceAsStream("version.properties")) {
+        // Unlike the class, its module does not search the JDK first.
+        try (InputStream in =
+                Version.class.getModule().getResourceAsStream("io/paddock/server/admin/version.properties")) {
             build.load(in);
         } catch (IOException unreadable) {
             throw new UncheckedIOException("version.properties of this jar cannot be read", unreadable);

@@ -30,8 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PurgeMain {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PurgeMain.class);
-
     private static final String USAGE = """
             Usage:
             PurgeTxnLog dataLogDir [snapDir] -n count
@@ -169,17 +167,22 @@ public final class PurgeMain {
         try {
             Date written = new Date(Files.getLastModifiedTime(file).toMillis());
             String line = "Removing file: " + DateFormat.getDateTimeInstance().format(written) + "\t" + file;
-            LOG.info("{}", line);
+            log().info("{}", line);
             out.println(line);
             long bytes = Files.size(file);
             BusyFiles.delete(file);
             freedBytes += bytes;
             removed.add(file.toString());
         } catch (NoSuchFileException e) {
-            LOG.debug("{} was removed by somebody else", file);
+            log().debug("{} was removed by somebody else", file);
         } catch (IOException e) {
             err.println("Failed to remove " + file);
             failure = e;
         }
+    }
+
+    /** Not a constant, because starting Logback takes longer than a purge that finds nothing to remove. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(PurgeMain.class);
     }
 }

@@ -98,6 +98,12 @@ public final class PaddockMain {
     @Option(names = "--version", versionHelp = true)
     boolean version;
 
+    static {
+        // Otherwise picocli searches every jar for Groovy, and loads types that no option has.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+    }
+
     private PaddockMain() {}
 
     public static void main(String[] arguments) throws InterruptedException {
@@ -184,7 +190,8 @@ public final class PaddockMain {
                 throw new UnmatchedArgumentException(
                         command, command.getUnmatchedArguments()); // picocli ignores these with --help.
             }
-            boolean wantsHelp = path.stream().anyMatch(CommandLine::isUsageHelpRequested);
+            // A method reference would link CommandLine while Java writes the CDS archive, and so exclude it.
+            boolean wantsHelp = path.stream().anyMatch(each -> each.isUsageHelpRequested());
             Subcommand subcommand = command.getSubcommands().isEmpty() ? nearestSubcommand(command) : null;
             if (!wantsHelp && subcommand != null) {
                 return subcommand.run(terminal);

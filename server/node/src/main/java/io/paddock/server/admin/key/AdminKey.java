@@ -52,7 +52,6 @@ public final class AdminKey {
     private static final int FILE_BYTES_MAX = 256;
     private static final Pattern CHALLENGE = Pattern.compile("[0-9a-f]{64}");
     private static final Pattern CONTENT = Pattern.compile("(\\w{1,32}) ([0-9a-f]{64})\n");
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final String instance;
     private final String secret;
@@ -103,7 +102,7 @@ public final class AdminKey {
 
     private static String randomText() {
         byte[] bytes = new byte[RANDOM_BYTES];
-        RANDOM.nextBytes(bytes);
+        new SecureRandom().nextBytes(bytes); // No constant, because most tools only read a key.
         return HexFormat.of().formatHex(bytes);
     }
 

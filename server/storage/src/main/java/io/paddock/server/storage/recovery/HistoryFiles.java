@@ -32,8 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class HistoryFiles {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HistoryFiles.class);
-
     /** Begins the names of folders with files that a leader has replaced. */
     private static final String REPLACED = "replaced-";
 
@@ -87,9 +85,9 @@ public final class HistoryFiles {
         try {
             place = find(zxid, recoveryFollows ? base.zxid() : Math.max(base.zxid(), zxid - 1));
         } catch (DamagedData damage) {
-            LOG.warn(
-                    "Cannot truncate the transaction log, so the leader must send a full snapshot: {}",
-                    damage.getMessage());
+            log().warn(
+                            "Cannot truncate the transaction log, so the leader must send a full snapshot: {}",
+                            damage.getMessage());
             return false;
         }
         if (place == null && base.zxid() != zxid) {
@@ -145,9 +143,9 @@ public final class HistoryFiles {
                         write(received, draft, options, moved),
                         name -> SnapshotFile.isNamed(name) || LogFile.isNamed(name));
         if (hadWrites && !folders.isEmpty()) {
-            LOG.warn(
-                    "This server has joined a recovered ensemble. Its previous data, which may hold lost writes, is in {}",
-                    folders);
+            log().warn(
+                            "This server has joined a recovered ensemble. Its previous data, which may hold lost writes, is in {}",
+                            folders);
         }
     }
 
@@ -191,7 +189,7 @@ public final class HistoryFiles {
         Path folder = null;
         if (keep && !files.isEmpty()) {
             folder = Quarantine.newFolder(disk, directory, REPLACED);
-            LOG.info("The leader sent a full snapshot. The replaced files are kept in {}", folder);
+            log().info("The leader sent a full snapshot. The replaced files are kept in {}", folder);
         }
         for (Path file : files) {
             if (folder == null) {
@@ -250,5 +248,10 @@ public final class HistoryFiles {
                 LogExtent.truncate(disk, log.path(), end);
             }
         }
+    }
+
+    /** Not a constant, because {@link Retention} uses this class, and avoids starting Logback. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(HistoryFiles.class);
     }
 }

@@ -38,8 +38,6 @@ public final class Retention {
     /** Fewer snapshots are kept only to free a full disk. */
     public static final int KEEP_MIN = 3;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
-
     private final Disk disk;
     private final Path snapDirectory;
     private final Path logDirectory;
@@ -296,7 +294,7 @@ public final class Retention {
     /** What {@link #removable} has answered, if no file was cut or replaced since. */
     public void remove(List<Path> removable) throws IOException {
         for (Path file : removable) {
-            LOG.info("Removing file: {}", file);
+            log().info("Removing file: {}", file);
             disk.delete(file);
             if (LogFile.isNamed(file.getFileName().toString())) {
                 disk.forceDirectory(logDirectory); // A power failure must not leave a gap between old logs.
@@ -339,10 +337,10 @@ public final class Retention {
             known.put(snapshot.path(), bytes);
             return true;
         } catch (IOException e) {
-            LOG.warn(
-                    "{} is unusable and does not count toward autopurge.snapRetainCount: {}",
-                    snapshot.path(),
-                    e.getMessage());
+            log().warn(
+                            "{} is unusable and does not count toward autopurge.snapRetainCount: {}",
+                            snapshot.path(),
+                            e.getMessage());
             return false;
         }
     }
@@ -356,5 +354,10 @@ public final class Retention {
             }
         }
         return first;
+    }
+
+    /** Not a constant, because starting Logback takes longer than a purge that finds nothing to remove. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(Retention.class);
     }
 }

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -26,8 +25,6 @@ import org.slf4j.LoggerFactory;
  * <p>Anything that is wrong, down to one byte too many, is an {@link IOException}; the tree is then thrown away.
  */
 public final class SnapshotReader {
-
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotReader.class);
 
     /** More sessions or ACLs would not fit into the memory: the number is damaged. */
     private static final long COUNT_MAX = HeapBudget.SHARES.snapshotEntries();
@@ -136,10 +133,12 @@ public final class SnapshotReader {
         sink.tree.lastZxid(zxid);
         sink.tree.restored();
         if (firstLost.get() != null) {
-            LOG.warn(
-                    "Missing ACL in the leader's snapshot: {}. This server denies access to such znodes"
-                            + " until the super user sets their ACL",
-                    firstLost.get());
+            // No static logger, because starting Logback takes longer than a tool needs for a small snapshot.
+            LoggerFactory.getLogger(SnapshotReader.class)
+                    .warn(
+                            "Missing ACL in the leader's snapshot: {}. This server denies access to such znodes"
+                                    + " until the super user sets their ACL",
+                            firstLost.get());
             onLostAcls.run();
         }
         return new FromLeader(sink.tree, in.unread());
