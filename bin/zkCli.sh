@@ -19,12 +19,7 @@ self=$ZOOBINDIR/../libexec/zkEnv.sh
 . "$self"
 
 [ -z "$chosen_client_heap" ] || heap_warning CLIENT "$chosen_client_heap" >&2
-use_jars
-find_class_archive shell
-if [ "${#archive_flags[@]}" -eq 0 ]; then
-  # For the calls to come; this one does not wait for it.
-  (trap '' HUP && make_class_archive io.paddock.client.cli.Rehearsal) >/dev/null 2>&1 </dev/null &
-fi
-java_collector=-XX:+UseG1GC # Only with G1 does Java 17 take its modules ready-made from its archive.
-java_options=(-XX:CompileThresholdScaling=10 -Djdk.console=java.base "${archive_flags[@]}")
+java_options=(-Djdk.console=java.base)
+expect_short_run
+start_from_archive shell io.paddock.client.cli.Rehearsal
 run_client io.paddock.client.cli.Main "$@"

@@ -220,9 +220,16 @@ fi
 
 # Sets CLASSPATH; LIBPATH, the jars of it that are ours; and jars, the same as a part of a class path.
 find_class_path() {
-  local folders=$ZOOCFGDIR IFS=:
+  local folders=$ZOOCFGDIR jar
   LIBPATH=("$ZOO_LIB_DIR"/*.jar)
-  jars="${LIBPATH[*]}"
+  jars=
+  # Java opens one jar after another until it finds a resource. The server's jar has the version, so it comes first.
+  for jar in "${LIBPATH[@]}"; do
+    case ${jar##*/} in
+      paddock-server-*) jars=$jar${jars:+:$jars} ;;
+      *) jars=${jars:+$jars:}$jar ;;
+    esac
+  done
   # The jars, in which no configuration is, come first: the archive of their classes is made without any folder, and Java
   # reads it where the class path begins with the one that it was made with.
   # A folder with only a zoo.cfg gets the logging of the installation. Logback warns if it finds two logback.xml.
@@ -341,7 +348,11 @@ find_tool_heap() {
   esac
   find_memory "$2" || return 0
   # On a tiny machine, Java's default is up to half of the memory.
-  ((3 * memory_free <= memory_total || memory_free < 256 * 1024)) || tool_heap=-Xmx$((memory_free * 3 / 4 / 1024))m
+  ((3 * memory_free <= memory_total || memory_free < 256 * 1024)) && return 0
+  local megabytes=$((memory_free * 3 / 4 / 1024)) archive_limit=31000
+  # Java uses no CDS archive with a heap of about 32 GB or more, so only a server that large justifies one.
+  ((megabytes <= archive_limit)) || (($(server_heap_bytes) >> 20 > archive_limit)) || megabytes=$archive_limit
+  tool_heap=-Xmx${megabytes}m
 }
 
 # is_server_flag KIND FLAG: true if a program of that kind must not get this flag of the server. Each kind also loses the flags
@@ -417,6 +428,12 @@ run_java() {
     $java_collector -XX:-UsePerfData $native_access "${java_options[@]}" -cp "$CLASSPATH" $own $shared "${@:3}"
 }
 
+# Chooses the flags for a program that usually exits within a second.
+expect_short_run() {
+  java_collector=-XX:+UseG1GC # Only with G1 does Java 17 take its modules ready-made from its archive.
+  java_options+=(-XX:CompileThresholdScaling=10)
+}
+
 # run_client CLASS ARGUMENT...: becomes a short program that connects to a server.
 run_client() {
   local defaults=()
@@ -455,6 +472,7 @@ run_tool() {
   local java_kind=tool
   find_tool_heap "$JVMFLAGS"
   yield_memory
+  start_from_archive tools "$tools_rehearsal"
   run_java "-Dzookeeper.console.threshold=ERROR ${tool_heap:+$tool_heap -Xmn32m}" "$JVMFLAGS" "$@"
 }
 
@@ -490,6 +508,18 @@ find_class_archive() {
     fi
     [ ! -w "$folder" ] || return 0
   done
+}
+
+# start_from_archive NAME [CLASS]: adds that archive to java_options. If there is none, CLASS makes it for later calls.
+tools_rehearsal=io.paddock.server.command.Rehearsal
+start_from_archive() {
+  use_jars
+  find_class_archive "$1"
+  java_options+=("${archive_flags[@]}")
+  # Java would move the large archive of the tools to a random address, which takes as long as the rest of the JVM's start.
+  [ "$1" != tools ] || [ "${#archive_flags[@]}" -eq 0 ] || java_options+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+  [ -n "$2" ] && [ -n "$class_archive" ] && [ "${#archive_flags[@]}" -eq 0 ] || return 0
+  (trap '' HUP && make_class_archive "$2") >/dev/null 2>&1 </dev/null &
 }
 
 # If it does not fit after all, the server starts as without it: no reason for a word.
@@ -528,9 +558,13 @@ make_class_archive() {
   if (
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
     yield_memory
-    exec nice -n "${2:-19}" "$JAVA" -Xmx64m "-XX:ArchiveClassesAtExit=$work/classes.jsa" $native_access \
-      "-Dlogback.configurationFile=$default_conf_dir/logback.xml" "-Dzookeeper.log.dir=$work" -cp "$jars" \
-      "$1" "$work"
+    java=(nice -n "${2:-19}" "$JAVA" ${native_access:+"$native_access"} -cp "$jars")
+    rehearsal=(-Xmx64m "-Dlogback.configurationFile=$default_conf_dir/logback.xml" "-Dzookeeper.log.dir=$work" "$1" "$work")
+    [ "$1" = "$tools_rehearsal" ] || exec "${java[@]}" "-XX:ArchiveClassesAtExit=$work/classes.jsa" "${rehearsal[@]}"
+    # Only a static archive can hold picocli's classes, which are compiled for Java 5.
+    "${java[@]}" -XX:TieredStopAtLevel=1 "-XX:DumpLoadedClassList=$work/classes.txt" "${rehearsal[@]}" \
+      && exec "${java[@]}" -Xmx128m -XX:+UseG1GC -Xshare:dump "-XX:SharedClassListFile=$work/classes.txt" \
+        "-XX:SharedArchiveFile=$work/classes.jsa"
   ) && [ -s "$work/classes.jsa" ]; then
     # Java trusts the length of the file, so all of it must be on disk before it has its name.
     sync "$work/classes.jsa"

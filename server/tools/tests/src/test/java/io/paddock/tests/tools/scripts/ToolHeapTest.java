@@ -74,10 +74,11 @@ class ToolHeapTest extends WithOneServer {
         return outcome.out();
     }
 
-    /** The machine has 16 GB, and all sizes are in MB. */
+    /** The machine has at least 16 GB, and all sizes are in MB. */
     @ParameterizedTest(name = "{0} free, group {1} with {3} of {2} used, flags {4}")
     @CsvSource(delimiter = '|', textBlock = """
             16000 | 0::/             | max  | 0    | ''                      | -Xmx12000m
+            64000 | 0::/             | max  | 0    | ''                      | -Xmx31000m
             8000  | 0::/             | max  | 0    | -Dkey=value             | -Xmx6000m
             4000  | 0::/             | max  | 0    | ''                      | ''
             16000 | 0::/             | 4000 | 0    | ''                      | -Xmx3000m
@@ -92,7 +93,9 @@ class ToolHeapTest extends WithOneServer {
     void theDefaultHeapFollowsFromTheFreeMemory(
             long free, String group, String limit, long used, String flags, String expected) throws IOException {
         Path root = folder.resolve("root");
-        write(root.resolve("proc/meminfo"), "MemTotal:  16777216 kB\nMemAvailable:  " + (free << 10) + " kB\n");
+        write(
+                root.resolve("proc/meminfo"),
+                "MemTotal:  " + (Math.max(free, 16_384) << 10) + " kB\nMemAvailable:  " + (free << 10) + " kB\n");
         write(root.resolve("proc/self/cgroup"), "5:cpu:/other\n" + group + "\n");
         String limitBytes = (limit.equals("max") ? limit : Long.toString(Long.parseLong(limit) << 20)) + "\n";
         if (group.startsWith("0:")) {

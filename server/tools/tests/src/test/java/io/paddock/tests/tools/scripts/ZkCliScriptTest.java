@@ -2,6 +2,11 @@ package io.paddock.tests.tools.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.tree.TreeCapture;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FileTree;
 import io.paddock.testsupport.Installation;
@@ -184,10 +189,22 @@ class ZkCliScriptTest {
                 "--server",
                 server.connectString());
         assertThat(Files.readAllLines(report))
-                .filteredOn(line -> line.contains(" io.paddock.server.remote.Probe "))
-                .singleElement()
-                .asString()
-                .endsWith("shared objects file (top)");
+                .filteredOn(line -> line.matches(".* (io.paddock.server.remote.Probe|picocli.CommandLine) .*"))
+                .hasSize(2)
+                .allMatch(line -> line.endsWith("shared objects file"));
+
+        Path snapshots = Files.createDirectories(folder.resolve("snapshots"));
+        try (TreeCapture capture = new Tree(1).capture()) {
+            new SnapshotWriter(new FileDisk(), snapshots, SnapshotOptions.DEFAULTS).write(capture);
+        }
+        Path toolkitReport = folder.resolve("toolkit-classes");
+        paddock.run(
+                Map.of("ZOO_CLASS_ARCHIVE", "on", "JVMFLAGS", "-Xlog:class+load:file=" + toolkitReport),
+                paddock.script("zkSnapShotToolkit.sh"),
+                FileTree.list(snapshots, "snapshot.*").get(0).toString());
+        assertThat(Files.readAllLines(toolkitReport))
+                .anyMatch(line -> line.endsWith(".toolkit.SnapshotText source: shared objects file"))
+                .noneMatch(line -> line.contains(" ch.qos.logback."));
     }
 
     @Test
