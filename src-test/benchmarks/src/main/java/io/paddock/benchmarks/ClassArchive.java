@@ -56,6 +56,18 @@ public final class ClassArchive {
         }
     }
 
+    /** Makes the archives of the server, the shell and the tools. Otherwise their first calls would make them during a measurement. */
+    public static void makeAll(Options options) throws IOException {
+        Path directory = Files.createDirectories(options.directory());
+        ProcessBuilder prepare =
+                PaddockScript.script(Contender.PADDOCK, options, directory, "../deploy/container/prepare.sh");
+        prepare.command().add(0, "bash");
+        prepare.environment().put("PADDOCK_SKIP_CONFIG_RECORD", "true");
+        if (prepare.inheritIO().start().onExit().join().exitValue() != 0) {
+            System.err.println("Paddock is measured without some of its CDS archives.");
+        }
+    }
+
     /** What the script prints; it must succeed. */
     private static String call(Contender build, Options options, Path directory, String action, Path config)
             throws IOException {

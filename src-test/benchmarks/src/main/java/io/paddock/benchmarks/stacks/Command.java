@@ -41,9 +41,8 @@ record Command(BenchedServer server, List<String> words, String input, int exitC
         return new Command(server, words, text, exitCodeMax);
     }
 
-    /** Accepts the exit code that means "warnings". */
-    Command withWarnings() {
-        return new Command(server, words, input, 1);
+    Command withExitCodeMax(int code) {
+        return new Command(server, words, input, code);
     }
 
     void run() throws IOException, InterruptedException {

@@ -1,12 +1,15 @@
 package io.paddock.benchmarks.stacks;
 
+import io.paddock.benchmarks.BenchedServer;
 import io.paddock.benchmarks.stacks.Row.Job;
 import io.paddock.benchmarks.stacks.Row.Load;
 import io.paddock.client.NewNode;
+import io.paddock.testsupport.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The shell's commands. A step starts a shell, and runs one command on a znode with many children. Commands that need each other are
@@ -45,11 +48,17 @@ final class ShellRows {
                 both(
                         "session",
                         "addauth digest user:password;whoami;version;history;redo 1;close;connect {server};stat {path}"),
+                new Row("shell-reconfig", 1_000, "znodes", f -> reconfig(f, PADDOCK), f -> reconfig(f, ZOOKEEPER)),
+                new Row("shell-watch", 100, "changes", ShellRows::watch, null),
                 paddockOnly("ls-l", "ls -l {path}"),
                 paddockOnly("tree", "tree {path}"),
                 paddockOnly("du", "du {path}"),
                 paddockOnly("find", "find {path} --name child1*"),
                 paddockOnly("status", "status"),
+                paddockOnly("diff", "diff {path} {path}"),
+                paddockOnly(
+                        "cp-mv",
+                        "cp {path} {path}-copy;mv --persistent {path}-copy {path}-moved;deleteall {path}-moved"),
                 row(
                         "export",
                         CHILDREN,
@@ -95,13 +104,42 @@ final class ShellRows {
         };
     }
 
+    /** Adds an observer that does not run, and removes it. */
+    private static Load reconfig(Fixture f, String shell) throws Exception {
+        String observer = "9=127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one() + ":observer";
+        String line = "reconfig -add " + observer + ";reconfig -remove 9";
+        return Load.repeat(command(f, ToolRows.ensemble(f).leader(), shell, line)::run);
+    }
+
+    /** Another client changes the znode until the shell has seen enough changes. */
+    private static Load watch(Fixture f) {
+        Command shell = command(f, PADDOCK, "watch -n " + f.size + " {path}");
+        return Load.repeat(() -> {
+            AtomicBoolean watching = new AtomicBoolean(true);
+            Fixture.inParallel(List.of(
+                    () -> {
+                        shell.run();
+                        watching.set(false);
+                    },
+                    () -> {
+                        while (watching.get()) {
+                            f.blocking().setData(f.path, new byte[0], -1);
+                        }
+                    }));
+        });
+    }
+
     private static Command command(Fixture f, String shell, String line) {
-        Map<String, ?> placeholders = Map.of("path", f.path, "server", f.stack.server.address(), "file", file(f));
+        return command(f, f.stack.server, shell, line);
+    }
+
+    private static Command command(Fixture f, BenchedServer server, String shell, String line) {
+        Map<String, ?> placeholders = Map.of("path", f.path, "server", server.address(), "file", file(f));
         String start = shell + " -server {server}";
         return line.contains(";")
-                ? Command.of(f.stack.server, start, placeholders)
+                ? Command.of(server, start, placeholders)
                         .withInput(Command.fill(line.replace(';', '\n'), placeholders) + "\nquit\n")
-                : Command.of(f.stack.server, start + " " + line, placeholders);
+                : Command.of(server, start + " " + line, placeholders);
     }
 
     private static Path file(Fixture f) {

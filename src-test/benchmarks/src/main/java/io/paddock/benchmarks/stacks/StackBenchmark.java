@@ -151,7 +151,7 @@ public final class StackBenchmark {
             System.exit(2);
             return;
         }
-        ClassArchive.make(Contender.PADDOCK, options);
+        ClassArchive.makeAll(options);
         int exitCode = 1;
         try (Stack paddock = new Stack(Contender.PADDOCK, options);
                 Stack zookeeper = new Stack(Contender.APACHE, options);

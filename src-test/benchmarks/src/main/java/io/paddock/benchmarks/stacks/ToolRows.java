@@ -7,11 +7,15 @@ import io.paddock.benchmarks.stacks.Row.Job;
 import io.paddock.benchmarks.stacks.Row.Load;
 import io.paddock.benchmarks.stacks.Row.Step;
 import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.testsupport.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The commands of {@code paddock}, each on a server of its own that has the {@link StoredData}. */
 final class ToolRows {
@@ -19,6 +23,16 @@ final class ToolRows {
     private static final int ZNODES = 10_000;
     private static final String ZOOKEEPER = "org.apache.zookeeper.";
     private static final String BACKUP = "backup take {backups} --rate 0";
+    private static final String SRVR = "client.FourLetterWordMain 127.0.0.1 {port} srvr";
+    private static final String TRIAL = "--directory {config}/trial";
+    private static final int TRIAL_PORTS = 4;
+    private static final int DEMO_PORTS = 53;
+
+    /** The doctor's exit code for a server that works, but could be configured better. */
+    private static final int WARNINGS = 1;
+
+    /** The exit code of a trial's report while the observer has compared no digest. */
+    private static final int NOT_VERIFIED = 3;
 
     private ToolRows() {}
 
@@ -29,13 +43,19 @@ final class ToolRows {
                 row("init", stopped("init --force"), null),
                 row("run", ToolRows::startAndStop, ToolRows::startAndStop),
                 row("start-restart-stop", stopped("start", "restart", "stop"), null),
-                row("status", running("status"), zookeeper("client.FourLetterWordMain 127.0.0.1 {port} srvr", true)),
+                row("status", running("status"), zookeeper(SRVR, true)),
+                row(
+                        "zkServer-status",
+                        f -> Load.repeat(command(server(f).start(), "zkServer.sh --config {config} status")::run),
+                        zookeeper(SRVR, true)),
                 row(
                         "shell",
                         running("shell ls /app"),
                         zookeeper("ZooKeeperMain -server 127.0.0.1:{port} ls /app", true)),
                 new Row("paddock-sessions", 20, "sessions", f -> withSessions(f, "sessions"), null),
                 new Row("paddock-session", 20, "sessions", f -> withSessions(f, "session {session}"), null),
+                new Row("paddock-access", 1_000, "refused paths", ToolRows::access, null),
+                row("reload", running("reload"), null),
                 row("history", running("history /app"), null),
                 row("history-deletes", running("history /app --deletes"), null),
                 row("history-since", running("history /app --since 1s"), null),
@@ -44,7 +64,7 @@ final class ToolRows {
                 row(
                         "doctor",
                         f -> Load.repeat(paddock(server(f).start(), "doctor --server 127.0.0.1:{port}")
-                                .withWarnings()::run),
+                                .withExitCodeMax(WARNINGS)::run),
                         null),
                 row("inspect", stopped("inspect"), null),
                 row("purge", stopped("purge -n 3"), zookeeper("server.PurgeTxnLog {data} {data} -n 3", false)),
@@ -76,6 +96,7 @@ final class ToolRows {
                 row("backup-verify", onBackup("backup verify {backups}"), null),
                 row("backup-export", onBackup("backup export {backups} /app -"), null),
                 row("backup-restore", onBackup("backup restore {backups}"), null),
+                row("demo", ToolRows::demo, null),
                 row(
                         "transfer",
                         f -> {
@@ -84,6 +105,9 @@ final class ToolRows {
                                     () -> paddock(ensemble.leader(), "transfer").run());
                         },
                         null),
+                row("member-switch", ToolRows::switchVoters, null),
+                row("trial-init", f -> trialInit(ensemble(f).leader()), null),
+                row("trial-report", ToolRows::trialReport, null),
                 row(
                         "recover",
                         f -> {
@@ -108,6 +132,10 @@ final class ToolRows {
 
     private static Load prepared(Fixture f, boolean running, String... lines) throws Exception {
         BenchedServer server = running ? server(f).start() : server(f);
+        return inTurn(server, lines);
+    }
+
+    private static Load inTurn(BenchedServer server, String... lines) throws Exception {
         List<Step> commands = Fixture.steps(lines.length, i -> paddock(server, lines[i])::run);
         return Load.repeat(() -> {
             for (Step command : commands) {
@@ -146,6 +174,58 @@ final class ToolRows {
         return Load.repeat(paddock(server, line.replace("{session}", "0x" + Long.toHexString(session)))::run);
     }
 
+    /** Drafts a policy from the requests that an empty policy would have refused. */
+    private static Load access(Fixture f) throws Exception {
+        BenchedServer server = server(f);
+        Path policy = Files.writeString(server.directory().resolve("access.policy"), "mode audit\nend\n");
+        server.config("accessPolicyFile", policy.toString()).start();
+        Client client = f.keep(Client.open(server.address()));
+        for (int i = 0; i < f.size; i++) {
+            client.blocking().create(NewNode.persistent("/app" + i));
+        }
+        return Load.repeat(paddock(server, "access --draft")::run);
+    }
+
+    private static Load demo(Fixture f) throws Exception {
+        BenchedServer server = server(f);
+        String demo = "demo --directory {config}/demo --port " + FreePorts.consecutive(DEMO_PORTS);
+        f.keep(paddock(server, demo + " stop")::run);
+        return inTurn(server, demo + " start", demo + " status", demo + " stop");
+    }
+
+    /** Makes a follower an observer, and then a voter again. */
+    private static Load switchVoters(Fixture f) throws Exception {
+        BenchedEnsemble ensemble = ensemble(f);
+        BenchedServer follower = ensemble.follower();
+        List<BenchedServer> members = ensemble.members();
+        String others = IntStream.rangeClosed(1, members.size())
+                .filter(id -> !members.get(id - 1).equals(follower))
+                .mapToObj(Integer::toString)
+                .collect(Collectors.joining(","));
+        String addresses = members.stream().map(BenchedServer::address).collect(Collectors.joining(","));
+        String line = "member switch --server " + addresses + " --voters " + others;
+        return inTurn(ensemble.leader(), line, line + "," + (members.indexOf(follower) + 1));
+    }
+
+    private static Load trialInit(BenchedServer member) throws IOException {
+        Command init = paddock(
+                member,
+                "trial init {config}/zoo.cfg /proc/" + member.pid() + "/cmdline --server 127.0.0.1:{port} " + TRIAL
+                        + " --port " + FreePorts.consecutive(TRIAL_PORTS));
+        return Load.after(
+                () -> Directories.remove(
+                        Files.createDirectories(member.directory().resolve("trial"))),
+                init::run);
+    }
+
+    private static Load trialReport(Fixture f) throws Exception {
+        BenchedServer member = ensemble(f).leader();
+        Fixture.inParallel(trialInit(member).workers());
+        f.keep(command(member, "paddock --config {config}/trial stop")::run);
+        command(member, "paddock --config {config}/trial start").run();
+        return Load.repeat(paddock(member, "trial report " + TRIAL).withExitCodeMax(NOT_VERIFIED)::run);
+    }
+
     private static BenchedServer server(Fixture f) throws Exception {
         BenchedServer server = f.keep(new BenchedServer(f.stack.contender, f.stack.options));
         StoredData.copyTo(server, f);
@@ -153,10 +233,11 @@ final class ToolRows {
         return server;
     }
 
-    private static BenchedEnsemble ensemble(Fixture f) throws Exception {
+    /** Returns a running ensemble that any client may reconfigure. */
+    static BenchedEnsemble ensemble(Fixture f) throws Exception {
         BenchedEnsemble ensemble = f.keep(new BenchedEnsemble(f.stack.contender, f.stack.options));
         for (BenchedServer member : ensemble.members()) {
-            StoredData.copyTo(member, f);
+            StoredData.copyTo(member.config("reconfigEnabled", "true").config("skipACL", "yes"), f);
         }
         ensemble.start();
         return ensemble;
