@@ -431,7 +431,7 @@ run_java() {
 # Chooses the flags for a program that usually exits within a second.
 expect_short_run() {
   java_collector=-XX:+UseG1GC # Only with G1 does Java 17 take its modules ready-made from its archive.
-  java_options+=(-XX:CompileThresholdScaling=10)
+  java_options+=(-XX:CompileThresholdScaling=3) # A higher value saves little more, and slows down the walk of a subtree.
 }
 
 # run_client CLASS ARGUMENT...: becomes a short program that connects to a server.
