@@ -243,13 +243,16 @@ final class Session {
         dispatcher.pump();
     }
 
+    /** The body is null if the response exceeds {@code replyBytesMax}. */
     void onResponse(Call<?> call, int code, long zxid, WireInput body) {
         if (call.op() == OpCode.CLOSE_SESSION) {
             finish(SessionState.CLOSED, "the client was closed");
             return;
         }
         // The last page of a listing is small, but it starts the work on all pages.
-        burstIsLarge |= body.remaining() > INLINE_RESPONSE_BYTES_MAX || call.request() instanceof GetChildrenPage;
+        burstIsLarge |= body == null
+                || body.remaining() > INLINE_RESPONSE_BYTES_MAX
+                || call.request() instanceof GetChildrenPage;
         dispatcher.onResponse(call, code, zxid, body);
         if (code == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code()) {
             onAuthRefused(code);

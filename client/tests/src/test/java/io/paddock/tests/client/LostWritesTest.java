@@ -154,6 +154,18 @@ class LostWritesTest {
     }
 
     @Test
+    void aResultAboveTheReplyLimitFailsOnlyItsWriteAndKeepsTheNewConnection() throws Exception {
+        BlockingClient zk = open(throughProxy().replyBytesMax(1_000)).blocking();
+
+        loseNext(true);
+        assertThatThrownBy(() -> zk.create(NewNode.persistent(base + "/" + "n".repeat(1_000))))
+                .isInstanceOf(MayHaveHappenedException.class);
+
+        assertThat(zk.exists(base).orElseThrow().numChildren()).isOne();
+        assertThat(proxy.accepted()).isEqualTo(2);
+    }
+
+    @Test
     void aRecursiveDeleteGetsItsResultWithoutAnotherRequest() throws Exception {
         BlockingClient zk = open(throughProxy()).blocking();
         zk.create(NewNode.persistent(base + "/a/b").withParents());
