@@ -54,7 +54,7 @@ final class ToolRows {
                         zookeeper("ZooKeeperMain -server 127.0.0.1:{port} ls /app", true)),
                 new Row("paddock-sessions", 20, "sessions", f -> withSessions(f, "sessions"), null),
                 new Row("paddock-session", 20, "sessions", f -> withSessions(f, "session {session}"), null),
-                new Row("paddock-access", 1_000, "refused paths", ToolRows::access, null),
+                new Row("paddock-access", 100, "refused paths", ToolRows::access, null),
                 row("reload", running("reload"), null),
                 row("history", running("history /app"), null),
                 row("history-deletes", running("history /app --deletes"), null),
