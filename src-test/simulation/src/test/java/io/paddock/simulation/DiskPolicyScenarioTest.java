@@ -130,6 +130,28 @@ class DiskPolicyScenarioTest {
         writer = newWriter(1_000, 2);
     }
 
+    /** ZooKeeper still counts the acknowledgement of a follower that has reconnected, so the follower must keep that transaction. */
+    @Test
+    void aFollowerRejectsARequestedSnapshotOfZooKeeperThatEndsBeforeItsLog() {
+        stage = ClientStage.stage(3, 0, Variant.USUAL);
+        stage.peer(3).space().imitateZooKeeper();
+        clients = new ClientStage(stage);
+        ClientSession client = clients.connect(3);
+        clients.settle();
+        SimPeer follower = stage.peer(2);
+        clients.hangDisks(900, 1, 3);
+        client.send(ClientStage.set(ClientStage.A));
+        stage.pass(100);
+        long acknowledged = follower.durable().zxid;
+        assertThat(acknowledged).isGreaterThan(stage.peer(3).tree().lastZxid());
+
+        follower.kill("test");
+        stage.boot(2);
+        follower.requestSnapshot();
+        stage.await("that the follower serves again", follower::serves);
+        assertThat(follower.durable().zxid).isGreaterThanOrEqualTo(acknowledged);
+    }
+
     @Test
     void snapshotsOfALargeTreeWriteAtMostTenTimesTheLog() {
         startWithDefaultSchedule(200 * KB);

@@ -318,6 +318,10 @@ final class SimPeer implements Party {
         return longReaders;
     }
 
+    void requestSnapshot() {
+        process.requestSnapshot();
+    }
+
     ServerSpace space() {
         return space;
     }

@@ -241,6 +241,12 @@ final class SimProcess implements PeerWorld {
         return replica;
     }
 
+    /** Does what a server does whose disk had no space for the last DIFF. */
+    void requestSnapshot() {
+        world.witness().requestsSnapshot(peer);
+        history.requestSnapshot();
+    }
+
     SpaceUsage space() {
         return space;
     }
@@ -803,8 +809,7 @@ final class SimProcess implements PeerWorld {
         } else if (to instanceof Discovering
                 && peer.space().capacity().disk() != DiskLevel.NORMAL
                 && luck.chance(0.5)) {
-            world.witness().requestsSnapshot(peer);
-            history.requestSnapshot(); // As a server does whose disk had no space for the last DIFF.
+            requestSnapshot();
         }
         if (to instanceof Leading leading) {
             world.witness().leads(peer, leading);

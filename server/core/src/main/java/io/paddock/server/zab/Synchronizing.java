@@ -66,6 +66,8 @@ public final class Synchronizing implements EnsembleRole, Joining {
     private final long link;
     private final long epoch;
     private final LeaderInfo leader;
+    /** True if this server has claimed an empty log, in order to get a snapshot. */
+    private final boolean hidesLog;
 
     /** How this peer has introduced itself. */
     private final boolean asVoter;
@@ -108,13 +110,14 @@ public final class Synchronizing implements EnsembleRole, Joining {
     /** Whether our disk has got on since the last PING was answered. */
     private boolean diskMoved;
 
-    Synchronizing(Self self, Master master, long link, long epoch, LeaderInfo leader, long nowMs) {
+    Synchronizing(Self self, Master master, long link, long epoch, LeaderInfo leader, boolean hidesLog, long nowMs) {
         this.self = self;
         this.history = self.history();
         this.master = master;
         this.link = link;
         this.epoch = epoch;
         this.leader = leader;
+        this.hidesLog = hidesLog;
         this.asVoter = self.voter();
         this.lastHeardMs = nowMs;
         if (leader.sessionAges()) {
@@ -287,8 +290,9 @@ public final class Synchronizing implements EnsembleRole, Joining {
             }
             case SNAP -> {
                 history.checkRewrite(packet, epoch);
-                if (leader.ours() && packet.zxid() < history.durable()) {
-                    // Only after History#requestSnapshot. Clients may have seen what this server has committed early.
+                if ((leader.ours() || hidesLog) && packet.zxid() < history.durable()) {
+                    // Clients may have seen what this server has committed early.
+                    // ZooKeeper also keeps counting the acknowledgements of an earlier connection.
                     throw new ProtocolViolation(
                             "the snapshot ends at " + Zxid.toHex(packet.zxid()) + ", before this server's log");
                 }

@@ -345,7 +345,8 @@ class LearnerRolesTest {
     @Test
     void aRequestedSnapshotMayNotEndBeforeTheLog() {
         history = new History(2, 2, z("2.7"), new RecentTxns(500, z("2.7"), Zab.txns()));
-        role = new Synchronizing(Zab.self(1, 3, history), Master.leading(3), LINK, 2, new LeaderInfo(true, null), 0);
+        role = new Synchronizing(
+                Zab.self(1, 3, history), Master.leading(3), LINK, 2, new LeaderInfo(true, null), true, 0);
 
         assertThatThrownBy(() -> receive(PacketType.SNAP, "2.6")).isInstanceOf(ProtocolViolation.class);
         assertThat(world.take()).isEmpty();
