@@ -516,8 +516,6 @@ start_from_archive() {
   use_jars
   find_class_archive "$1"
   java_options+=("${archive_flags[@]}")
-  # Java would move the large archive of the tools to a random address, which takes as long as the rest of the JVM's start.
-  [ "$1" != tools ] || [ "${#archive_flags[@]}" -eq 0 ] || java_options+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
   [ -n "$2" ] && [ -n "$class_archive" ] && [ "${#archive_flags[@]}" -eq 0 ] || return 0
   (trap '' HUP && make_class_archive "$2") >/dev/null 2>&1 </dev/null &
 }
