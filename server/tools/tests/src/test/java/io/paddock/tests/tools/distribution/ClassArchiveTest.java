@@ -49,10 +49,6 @@ class ClassArchiveTest {
         paddock.ignoreNice();
         server = paddock.configured("one", "admin.console.enabled=false");
         lib = paddock.home().resolve("lib");
-        // Left by whoever has started a server of this build, as the benchmarks do.
-        for (Path archive : FileTree.list(lib, "*.jsa")) {
-            Files.delete(archive);
-        }
     }
 
     @AfterEach

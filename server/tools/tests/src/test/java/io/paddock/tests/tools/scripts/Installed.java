@@ -201,15 +201,20 @@ public final class Installed implements AutoCloseable {
         }
     }
 
+    /** Omits the CDS archives, because another test's script may be writing one in the background. */
     private static void copy(Path from, Path to, boolean linkJars) throws IOException {
-        for (Path entry : FileTree.walk(from)) {
-            Path copy = to.resolve(from.relativize(entry).toString());
+        Files.createDirectories(to);
+        for (Path entry : FileTree.list(from)) {
+            String name = entry.getFileName().toString();
+            if (name.contains(".jsa")) {
+                continue;
+            }
             if (Files.isDirectory(entry)) {
-                Files.createDirectories(copy);
-            } else if (linkJars && entry.toString().endsWith(".jar")) {
-                Files.createSymbolicLink(copy, entry);
+                copy(entry, to.resolve(name), linkJars);
+            } else if (linkJars && name.endsWith(".jar")) {
+                Files.createSymbolicLink(to.resolve(name), entry);
             } else {
-                Files.copy(entry, copy, StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(entry, to.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
     }
