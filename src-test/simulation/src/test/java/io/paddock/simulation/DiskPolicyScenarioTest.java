@@ -28,6 +28,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** The production disk policy on disks that fill. Every scenario also checks Q10 and Q11. */
@@ -133,6 +134,15 @@ class DiskPolicyScenarioTest {
     /** ZooKeeper still counts the acknowledgement of a follower that has reconnected, so the follower must keep that transaction. */
     @Test
     void aFollowerRejectsARequestedSnapshotOfZooKeeperThatEndsBeforeItsLog() {
+        rejoinAheadOfZooKeeper(SimPeer::requestSnapshot);
+    }
+
+    @Test
+    void aFollowerRejectsATruncationOfWhatZooKeeperMayStillCommit() {
+        rejoinAheadOfZooKeeper(follower -> {});
+    }
+
+    private void rejoinAheadOfZooKeeper(Consumer<SimPeer> afterRestart) {
         stage = ClientStage.stage(3, 0, Variant.USUAL);
         stage.peer(3).space().imitateZooKeeper();
         clients = new ClientStage(stage);
@@ -147,7 +157,7 @@ class DiskPolicyScenarioTest {
 
         follower.kill("test");
         stage.boot(2);
-        follower.requestSnapshot();
+        afterRestart.accept(follower);
         stage.await("that the follower serves again", follower::serves);
         assertThat(follower.durable().zxid).isGreaterThanOrEqualTo(acknowledged);
     }

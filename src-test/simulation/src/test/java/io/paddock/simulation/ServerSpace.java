@@ -1,11 +1,13 @@
 package io.paddock.simulation;
 
 import io.paddock.common.ErrorCode;
+import io.paddock.common.Zxid;
 import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 
 /** The space limits and the disk level of one machine. Change the limits only while its process is down. */
@@ -102,6 +104,16 @@ final class ServerSpace {
                 throw new Broken("Q8", peer + " imitates ZooKeeper, and its connection carries " + packet.type());
             default -> packet;
         };
+    }
+
+    /**
+     * Returns a packet as this server would send it while its tree ends at that zxid. ZooKeeper truncates a learner that is ahead of its
+     * tree. The packets that follow still fit the DIFF, because a correct learner disconnects.
+     */
+    QuorumPacket filterSent(QuorumPacket packet, long treeEnd) {
+        boolean isLearnerAhead =
+                packet.type() == PacketType.DIFF && packet.zxid() > treeEnd && Zxid.counter(packet.zxid()) != 0;
+        return imitatesZooKeeper && isLearnerAhead ? QuorumPacket.of(PacketType.TRUNC, treeEnd) : filter(packet);
     }
 
     void onRefusedWithoutTxn() {

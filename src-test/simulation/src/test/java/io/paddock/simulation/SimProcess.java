@@ -532,7 +532,8 @@ final class SimProcess implements PeerWorld {
         } else if (packet.type() == PacketType.FOLLOWER_INFO) {
             world.witness().promises(peer, Zxid.epoch(packet.zxid()), "FOLLOWERINFO");
         }
-        world.network().send(sid, link, peer.space().filter(packet), null);
+        long treeEnd = history.recent().end();
+        world.network().send(sid, link, peer.space().filterSent(packet, treeEnd), null);
     }
 
     @Override

@@ -309,12 +309,13 @@ public final class Discovering implements EnsembleRole, Joining {
         byte[] data = new WireOutput(4).int32((int) current).toByteArray();
         // A promise that counts must state the true history, because the leader checks that nobody is ahead of it.
         // The leader must also see that a voter is empty.
-        boolean hidesLog = !promiseCounts
-                && self.history().takeSnapshotRequest()
-                && self.history().claim() != 0;
-        long claim = hidesLog ? -1 : self.history().claim();
+        long claim = !promiseCounts
+                        && self.history().takeSnapshotRequest()
+                        && self.history().claim() != 0
+                ? -1
+                : self.history().claim();
         effects.send(link, QuorumPacket.of(PacketType.ACK_EPOCH, claim, data));
-        return new Synchronizing(self, master, link, epoch, leader, hidesLog, nowMs);
+        return new Synchronizing(self, master, link, epoch, leader, nowMs);
     }
 
     @Override

@@ -66,8 +66,6 @@ public final class Synchronizing implements EnsembleRole, Joining {
     private final long link;
     private final long epoch;
     private final LeaderInfo leader;
-    /** True if this server has claimed an empty log, in order to get a snapshot. */
-    private final boolean hidesLog;
 
     /** How this peer has introduced itself. */
     private final boolean asVoter;
@@ -110,14 +108,13 @@ public final class Synchronizing implements EnsembleRole, Joining {
     /** Whether our disk has got on since the last PING was answered. */
     private boolean diskMoved;
 
-    Synchronizing(Self self, Master master, long link, long epoch, LeaderInfo leader, boolean hidesLog, long nowMs) {
+    Synchronizing(Self self, Master master, long link, long epoch, LeaderInfo leader, long nowMs) {
         this.self = self;
         this.history = self.history();
         this.master = master;
         this.link = link;
         this.epoch = epoch;
         this.leader = leader;
-        this.hidesLog = hidesLog;
         this.asVoter = self.voter();
         this.lastHeardMs = nowMs;
         if (leader.sessionAges()) {
@@ -285,17 +282,11 @@ public final class Synchronizing implements EnsembleRole, Joining {
             }
             case DIFF -> committedUpTo = history.end();
             case TRUNC -> {
-                history.checkRewrite(packet, epoch);
+                checkRewrite(packet);
                 truncate(packet.zxid(), effects);
             }
             case SNAP -> {
-                history.checkRewrite(packet, epoch);
-                if ((leader.ours() || hidesLog) && packet.zxid() < history.durable()) {
-                    // Clients may have seen what this server has committed early.
-                    // ZooKeeper also keeps counting the acknowledgements of an earlier connection.
-                    throw new ProtocolViolation(
-                            "the snapshot ends at " + Zxid.toHex(packet.zxid()) + ", before this server's log");
-                }
+                checkRewrite(packet);
                 if (divergedAfter < history.durable()) {
                     effects.saveDiverged(divergedAfter);
                 }
@@ -307,6 +298,19 @@ public final class Synchronizing implements EnsembleRole, Joining {
         }
         history.outstanding().forEach(this::count);
         progress = Progress.RECEIVING;
+    }
+
+    /**
+     * The leader has proposed each transaction of its own epoch, and may still commit it with this server's earlier acknowledgement. Clients
+     * may even have seen it, if this server has committed it early. ZooKeeper nevertheless truncates a follower that is ahead of its tree, and
+     * a requested snapshot can end too early. A later attempt succeeds when the leader has committed that far.
+     */
+    private void checkRewrite(QuorumPacket packet) {
+        history.checkRewrite(packet, epoch);
+        if (Zxid.epoch(history.durable()) >= epoch && packet.zxid() < history.durable()) {
+            throw new ProtocolViolation(packet + " would remove transactions up to " + Zxid.toHex(history.durable())
+                    + ", which this leader may still commit; reconnecting");
+        }
     }
 
     private void count(Proposal kept) {

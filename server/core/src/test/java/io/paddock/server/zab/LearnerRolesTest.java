@@ -345,13 +345,25 @@ class LearnerRolesTest {
     @Test
     void aRequestedSnapshotMayNotEndBeforeTheLog() {
         history = new History(2, 2, z("2.7"), new RecentTxns(500, z("2.7"), Zab.txns()));
-        role = new Synchronizing(
-                Zab.self(1, 3, history), Master.leading(3), LINK, 2, new LeaderInfo(true, null), true, 0);
+        role = new Synchronizing(Zab.self(1, 3, history), Master.leading(3), LINK, 2, new LeaderInfo(true, null), 0);
 
         assertThatThrownBy(() -> receive(PacketType.SNAP, "2.6")).isInstanceOf(ProtocolViolation.class);
         assertThat(world.take()).isEmpty();
         receive(PacketType.SNAP, "2.7");
         assertThat(world.take()).containsExactly("save 2.7");
+    }
+
+    /** ZooKeeper sends both if it has not yet committed the end of the follower's log. */
+    @ParameterizedTest
+    @CsvSource({"TRUNC", "SNAP"})
+    void aFollowerKeepsTheTransactionsOfItsLeadersEpoch(PacketType type) {
+        history = new History(2, 2, z("2.7"), new RecentTxns(500, z("2.7"), Zab.txns()));
+        role = new Synchronizing(Zab.self(1, 3, history), Master.leading(3), LINK, 2, new LeaderInfo(false, null), 0);
+
+        assertThatThrownBy(() -> receive(type, "2.6"))
+                .isInstanceOf(ProtocolViolation.class)
+                .hasMessageContaining("up to 0x200000007, which this leader may still commit");
+        assertThat(world.take()).isEmpty();
     }
 
     @ParameterizedTest
