@@ -338,6 +338,14 @@ find_memory() {
   return 0
 }
 
+# is_memory_limited [BYTES]: true if a container or a service manager limits the memory of this process, to less than so much.
+is_memory_limited() {
+  find_memory '' && $memory_limited && { [ $# -eq 0 ] || ((memory_total * 1024 < $1)); }
+}
+
+# Below this limit, a second Java that runs a server to make an archive could get the first one killed.
+rehearsal_memory_min=$((2 << 30))
+
 # find_tool_heap FLAGS [ROOT]: sets tool_heap to an -Xmx for a program that loads a tree: three quarters of the free memory. Java's
 # default, a quarter of all memory, can be less than the server's tree. It stays empty if that default is larger, if the flags
 # size the heap, or if the memory is unknown.
@@ -517,6 +525,7 @@ start_from_archive() {
   find_class_archive "$1"
   java_options+=("${archive_flags[@]}")
   [ -n "$2" ] && [ -n "$class_archive" ] && [ "${#archive_flags[@]}" -eq 0 ] || return 0
+  [ "$2" != "$tools_rehearsal" ] || ! is_memory_limited "$rehearsal_memory_min" || return 0
   (trap '' HUP && make_class_archive "$2") >/dev/null 2>&1 </dev/null &
 }
 

@@ -327,15 +327,10 @@ start() {
   # On a full disk, the server has released a part of its reserve file by now.
   [ -s "$pid_file" ] || printf '%s' "$pid" >"$pid_file" 2>/dev/null \
     || echo "$pid_file cannot be written, because its disk is full. To stop the server, run: kill $pid" >&2
-  if [ -s "$report" ] && ! is_memory_limited $((2 << 30)); then
+  if [ -s "$report" ] && ! is_memory_limited "$rehearsal_memory_min"; then
     # For the starts to come; whoever closes the terminal, or waits for the end of the output, does not wait for it.
     (trap '' HUP && make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal) >/dev/null 2>&1 </dev/null &
   fi
-}
-
-# is_memory_limited [BYTES]: true if a container or a service manager limits the memory of this process, to less than so much.
-is_memory_limited() {
-  find_memory '' && $memory_limited && { [ $# -eq 0 ] || ((memory_total * 1024 < $1)); }
 }
 
 # For a script that is about to become the server: makes the archive of classes some seconds later, if the server still runs.

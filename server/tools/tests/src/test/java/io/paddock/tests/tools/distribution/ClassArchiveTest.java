@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The archive of loaded classes: made behind the first start, read by the next, and never a reason for a word. */
 @Tag("long")
@@ -54,6 +56,34 @@ class ClassArchiveTest {
     @AfterEach
     void endServers() throws IOException {
         paddock.close();
+    }
+
+    @ParameterizedTest(name = "a limit of {0} MB")
+    @CsvSource({"512, false", "4096, true"})
+    void aToolMakesItsArchiveOnlyIfTheMemoryLimitAllowsASecondJava(int limitMegabytes, boolean makesArchive)
+            throws IOException {
+        String script = """
+                . "$0/bin/zkEnv.sh"
+                limit=$1 marker=$2
+                find_memory() { memory_limited=true memory_total=$((limit * 1024)); }
+                make_class_archive() { touch "$marker"; }
+                start_from_archive tools "$tools_rehearsal"
+                wait
+                """;
+        Path marker = folder.resolve("made");
+
+        Outcome outcome = paddock.run(
+                Map.of("ZOO_CLASS_ARCHIVE", ""),
+                Path.of("/usr/bin/env"),
+                "bash",
+                "-c",
+                script,
+                paddock.home().toString(),
+                Integer.toString(limitMegabytes),
+                marker.toString());
+
+        assertThat(outcome.err()).isEmpty();
+        assertThat(Files.exists(marker)).isEqualTo(makesArchive);
     }
 
     @Test
