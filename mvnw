@@ -3,9 +3,9 @@
 # the one in .mvn/wrapper, unpacked once below ~/.m2. Why it is in the tree: docs/internals/decisions/0003-vendored-maven.md.
 set -euo pipefail
 
-java_min=17
-maven_min=3.8.0
-maven_own=3.9.16
+java_min=25
+maven_min=3.10.0
+maven_own=3.10.3
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 archive=$root/.mvn/wrapper/apache-maven-$maven_own-bin.zip

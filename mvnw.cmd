@@ -1,7 +1,7 @@
 @echo off
 rem mvnw for Windows: runs the Maven in PATH if it is recent enough, and otherwise the one in .mvn\wrapper.
 setlocal EnableExtensions DisableDelayedExpansion
-set "MVNW_NAME=apache-maven-3.9.16"
+set "MVNW_NAME=apache-maven-3.10.3"
 
 set "MVNW_JAVA=java.exe"
 if not defined JAVA_HOME goto choose
@@ -17,7 +17,7 @@ rem ChooseMaven.java defines these exit codes.
 if %ERRORLEVEL% equ 0 goto use_bundled
 if %ERRORLEVEL% equ 10 goto run
 if %ERRORLEVEL% equ 11 exit /b 1
->&2 echo mvnw: "%MVNW_JAVA%" is missing, or is not part of a JDK 17 or newer. Set JAVA_HOME to such a JDK.
+>&2 echo mvnw: "%MVNW_JAVA%" is missing, or is not part of a JDK 25 or newer. Set JAVA_HOME to such a JDK.
 exit /b 1
 
 :use_bundled

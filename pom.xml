@@ -50,7 +50,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The date of the release, which all files in jars and packages get. A fixed date makes the build reproducible. -->
     <project.build.outputTimestamp>2027-01-06T00:00:00Z</project.build.outputTimestamp>
@@ -79,19 +79,20 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <jctools.version>4.0.7</jctools.version>
-    <jline.version>3.30.17</jline.version>
+    <jline.version>4.7.1</jline.version>
     <commons.cli.version>1.11.0</commons.cli.version>
     <picocli.version>4.7.7</picocli.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <lincheck.version>3.7</lincheck.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <jackson.version>2.23.1</jackson.version>
-    <!-- The last one that runs on Java 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <jackson.version>3.3.1</jackson.version>
+    <!-- Only for tests, which share it with ZooKeeper and Curator. -->
+    <jackson2.version>2.23.1</jackson2.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <!-- The oracle: only tests and benchmarks may depend on it. -->
     <zookeeper.version>3.9.5</zookeeper.version>
     <zookeeper.old.version>3.4.14</zookeeper.old.version>
@@ -233,10 +234,15 @@
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
+        <version>${jackson2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.jr</groupId>
+        <groupId>tools.jackson.jr</groupId>
         <artifactId>jackson-jr-objects</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -289,7 +295,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
-        <version>${jackson.version}</version>
+        <version>${jackson2.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>
@@ -304,7 +310,7 @@
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.5</version>
+        <version>1.1.10.13</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -325,7 +331,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <!-- Not jar, because each build packs all jars again. .mvn/stale-classes.xml looks at their classes instead. -->
             <fileExtensions>
@@ -344,7 +350,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <enableAssertions>true</enableAssertions>
             <trimStackTrace>false</trimStackTrace>
@@ -362,7 +368,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -437,7 +443,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -450,7 +456,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -460,12 +466,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -524,7 +530,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <palantirJavaFormat>
@@ -613,7 +619,7 @@
         </property>
       </activation>
       <properties>
-        <jacoco.version>0.8.14</jacoco.version>
+        <jacoco.version>0.8.16</jacoco.version>
         <coverage.directory>${maven.multiModuleProjectDirectory}/target/coverage</coverage.directory>
         <!-- Every JVM appends to this file when it exits. -->
         <coverage.data>${coverage.directory}/jacoco.exec</coverage.data>
@@ -889,7 +895,7 @@
                   <groupId>org.codehaus.plexus</groupId>
                   <artifactId>plexus-compiler-javac-errorprone</artifactId>
                   <!-- The version of plexus-compiler that maven-compiler-plugin uses. -->
-                  <version>2.15.0</version>
+                  <version>2.16.2</version>
                 </dependency>
                 <dependency>
                   <groupId>com.google.errorprone</groupId>
@@ -912,7 +918,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>properties-maven-plugin</artifactId>
-            <version>1.3.1</version>
+            <version>1.5.0</version>
             <executions>
               <execution>
                 <id>lint</id>

@@ -10,8 +10,6 @@ updates:
     ignore:
       # The tests compare Paddock with these exact versions.
       - dependency-name: "org.apache.zookeeper:*"
-      # Later versions do not run on Java 17.
-      - dependency-name: com.google.errorprone:error_prone_core
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -10,7 +10,7 @@ run_first_build() (
     *-XX:+Use*GC*) ;;
     *) tuning+=" -XX:+UseSerialGC" ;;
   esac
-  # The collector "bf" lets Maven 3.9 download POMs in parallel.
+  # The collector "bf" lets Maven download POMs in parallel.
   MAVEN_OPTS="$tuning $MAVEN_OPTS" exec ./mvnw -B -Dpaddock.firstStart -P-lint -Dmaven.test.skip \
     -Daether.dependencyCollector.impl=bf -pl server -am package
 )

@@ -21,19 +21,19 @@ exit /b 1
 set "JAVA_HOME=%JAVA_HOME:"=%"
 set "PADDOCK_JAVA=%JAVA_HOME%\bin\java.exe"
 if exist "%PADDOCK_JAVA%" goto check_java
->&2 echo Error: there is no "%PADDOCK_JAVA%". Set JAVA_HOME to the directory of Java 17 or newer.
+>&2 echo Error: there is no "%PADDOCK_JAVA%". Set JAVA_HOME to the directory of Java 25 or newer.
 exit /b 1
 
 :check_java
 set JAVA="%PADDOCK_JAVA%"
-set "PADDOCK_JAVA_VERSION=17"
+set "PADDOCK_JAVA_VERSION=25"
 for %%R in ("%PADDOCK_JAVA%\..\..\release") do set "PADDOCK_JAVA_RELEASE=%%~fR"
 if not exist "%PADDOCK_JAVA_RELEASE%" goto find_jars
 for /f "usebackq tokens=1,2 delims==" %%A in ("%PADDOCK_JAVA_RELEASE%") do if "%%A"=="JAVA_VERSION" set "PADDOCK_JAVA_VERSION=%%B"
 set "PADDOCK_JAVA_VERSION=%PADDOCK_JAVA_VERSION:"=%"
 for /f "delims=.-" %%A in ("%PADDOCK_JAVA_VERSION%") do set "PADDOCK_JAVA_VERSION=%%A"
-if %PADDOCK_JAVA_VERSION% geq 17 goto find_jars
->&2 echo Error: Paddock needs Java 17 or newer, and "%PADDOCK_JAVA%" is older. Set JAVA_HOME to a newer one.
+if %PADDOCK_JAVA_VERSION% geq 25 goto find_jars
+>&2 echo Error: Paddock needs Java 25 or newer, and "%PADDOCK_JAVA%" is older. Set JAVA_HOME to a newer one.
 exit /b 1
 
 :find_jars
@@ -53,8 +53,7 @@ exit /b 1
 
 :set_launcher
 set "CLASSPATH=%ZOO_LIB_DIR%\*;%ZOOKEEPER_PREFIX%\*;%ZOOKEEPER_PREFIX%\conf"
-set "PADDOCK_LAUNCHER=-XX:-UsePerfData"
-if %PADDOCK_JAVA_VERSION% geq 24 set "PADDOCK_LAUNCHER=%PADDOCK_LAUNCHER% --enable-native-access=ALL-UNNAMED"
+set "PADDOCK_LAUNCHER=-XX:-UsePerfData --enable-native-access=ALL-UNNAMED"
 if defined ZK_CLIENT_HEAP set "PADDOCK_LAUNCHER=%PADDOCK_LAUNCHER% -Xmx%ZK_CLIENT_HEAP%m"
 set PADDOCK_LAUNCHER=%PADDOCK_LAUNCHER% %CLIENT_JVMFLAGS% io.paddock.server.command.windows.WindowsMain
 exit /b 0

@@ -143,11 +143,14 @@ find_java_version() {
 }
 find_java_version
 
-# Java 24 and newer want to be told that Netty may load its native library, or they warn about it.
-native_access=
-if [[ $java_version =~ ^\"([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 24 ]; then
-  native_access=--enable-native-access=ALL-UNNAMED
-fi
+# False if the version is unknown.
+is_java_too_old() {
+  [[ $java_version =~ ^\"([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -lt 25 ]
+}
+
+# Netty loads a native library, of which Java would warn. A much older Java would refuse this flag instead of the class files' version.
+native_access=--enable-native-access=ALL-UNNAMED
+! is_java_too_old || native_access=
 
 chosen_server_heap=$ZK_SERVER_HEAP chosen_client_heap=$ZK_CLIENT_HEAP
 ZK_SERVER_HEAP=${ZK_SERVER_HEAP:-1000}
@@ -265,7 +268,7 @@ take_values() {
 # explain_java_failure OUTPUT
 explain_java_failure() {
   case $1 in
-    *UnsupportedClassVersionError*) echo "Paddock needs Java 17 or newer, and $JAVA is older." ;;
+    *UnsupportedClassVersionError*) echo "Paddock needs Java 25 or newer, and $JAVA is older." ;;
     *) printf '%s\n' "$1" ;;
   esac
 } >&2
@@ -425,6 +428,10 @@ run_java() {
   case " $own $shared $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
     *-XX:+Use*GC* | *AggressiveHeap* | *" @"* | *OptionsFile=* | *-XX:Flags=*) java_collector= ;;
   esac
+  if is_java_too_old; then
+    echo "Error: Paddock needs Java 25 or newer, and $JAVA is older. Set JAVA_HOME to a newer one." >&2
+    exit 1
+  fi
   # Java cannot tell which of its streams are terminals.
   for stream in 0 1 2; do [ ! -t "$stream" ] || terminals+=$stream; done
   set -f
@@ -438,7 +445,7 @@ run_java() {
 
 # Chooses the flags for a program that usually exits within a second.
 expect_short_run() {
-  java_collector=-XX:+UseG1GC # Only with G1 does Java 17 take its modules ready-made from its archive.
+  java_collector=-XX:+UseG1GC # Only with G1 does Java take its modules ready-made from its archive.
   java_options+=(-XX:CompileThresholdScaling=3) # A higher value saves little more, and slows down the walk of a subtree.
 }
 

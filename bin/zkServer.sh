@@ -194,17 +194,6 @@ find_large_heap_flags() {
   [[ $modes != *'[madvise]'* || $chosen =~ LargePages|HugePages|HugeTLBFS ]] || heap_flags+=(-XX:+UseTransparentHugePages)
 }
 
-# Sets sampling_flags. Before 25 Java wakes twenty times a second to bring some counters of jstat up to date, which is a
-# quarter of what an idle member costs. Java 25 warns of this flag.
-find_sampling_flags() {
-  sampling_flags=()
-  [[ $java_version =~ ^\"([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -lt 25 ] || return 0
-  case "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS" in
-    *PerfDataSamplingInterval*) ;;
-    *) sampling_flags=(-XX:PerfDataSamplingInterval=500) ;;
-  esac
-}
-
 # The JVM reads these files of options before the command line, which would override a choice in them.
 has_early_options_file() {
   local options_file='[[:space:]]@|-XX:VMOptionsFile=' early=" $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS"
@@ -243,7 +232,6 @@ find_command() {
   use_jars
   find_class_archive classes
   find_heap_flags
-  find_sampling_flags
   find_compiler_flags
   find_crash_flags
   local name=zookeeper-$USER-server-$HOSTNAME
@@ -256,7 +244,7 @@ find_command() {
   command=("$JAVA" "${autocreate[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR"
     "-Dzookeeper.log.file=$log_file" ${ZOO_LOG_FORMAT:+"-Dpaddock.log.format=$ZOO_LOG_FORMAT"}
     -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" ${exit_flag:+"$exit_flag"} "${crash_flags[@]}"
-    ${native_access:+"$native_access"} "${archive_flags[@]}" "${heap_flags[@]}" "${sampling_flags[@]}" "${compiler_flags[@]}"
+    ${native_access:+"$native_access"} "${archive_flags[@]}" "${heap_flags[@]}" "${compiler_flags[@]}"
     "${container_flags[@]}" -cp "$CLASSPATH")
   set -f # The flags are words, not patterns.
   # shellcheck disable=SC2206

@@ -74,8 +74,8 @@
                 <shadedPattern>${shaded.prefix}.org.jctools</shadedPattern>
               </relocation>
               <relocation>
-                <pattern>com.fasterxml.jackson</pattern>
-                <shadedPattern>${shaded.prefix}.com.fasterxml.jackson</shadedPattern>
+                <pattern>tools.jackson</pattern>
+                <shadedPattern>${shaded.prefix}.tools.jackson</shadedPattern>
               </relocation>
             </relocations>
             <filters>

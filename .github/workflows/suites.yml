@@ -43,23 +43,21 @@ jobs:
       image: debian:12
       options: --privileged --init --volume /tmp --sysctl net.ipv6.conf.all.disable_ipv6=0
     steps:
-      - name: Install Git, Python and JDK 17
+      - name: Install Git and Python
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends ca-certificates git openjdk-17-jdk-headless procps python3
+          apt-get install -y -qq --no-install-recommends ca-certificates git procps python3
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # The steps build the previous release.
           persist-credentials: false
-      - if: contains(matrix.step, 'jdk25')
-        uses: actions/setup-java@v5
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 25
       # Every user can write to the tool cache, so the doctor does not run a JDK from there as root.
       - name: Install JDK 25
-        if: contains(matrix.step, 'jdk25')
         run: |
           cp -R "$JAVA_HOME_25_X64/." /usr/lib/jvm/temurin-25
           chmod -R go-w /usr/lib/jvm/temurin-25
@@ -69,6 +67,10 @@ jobs:
           init-shell: none
           generate-run-shell: false
           post-cleanup: none
+      - name: Install Node.js 26
+        run: |
+          micromamba create -y -q -p /opt/node -c conda-forge nodejs=26
+          ln -s /opt/node/bin/node /opt/node/bin/npm /usr/local/bin
       - run: src-test/run "$OCCASION" --install "$STEP"
         env:
           STEP: ${{ matrix.step }}

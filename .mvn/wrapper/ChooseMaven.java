@@ -10,23 +10,23 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Chooses the Maven of {@code mvnw.cmd} by the rules of {@code mvnw}. It runs from source, so it also proves that Java is a JDK 17 or newer. */
+/** Chooses the Maven of {@code mvnw.cmd} by the rules of {@code mvnw}. It runs from source, and its {@code main} needs Java 25, so it also proves that Java is a JDK 25 or newer. */
 public final class ChooseMaven {
 
     // Java and cmd.exe use lower exit codes for their own failures.
     private static final int FAILED = 11;
     private static final int USE_PATH = 10;
 
-    private static final String MAVEN_3_8_OR_NEWER = "maven-core-(3\\.([89]|\\d\\d)|[4-9])\\..*jar";
+    private static final String MAVEN_3_10_OR_NEWER = "maven-core-(3\\.\\d\\d|[4-9])\\..*jar";
 
     /** Takes the bundled archive, the directory for its Maven, and the {@code mvn.cmd} in {@code PATH}, which may be empty. */
-    public static void main(String[] arguments) throws NoSuchAlgorithmException {
+    static void main(String[] arguments) throws NoSuchAlgorithmException {
         Path archive = Path.of(arguments[0]);
         Path home = Path.of(arguments[1]).toAbsolutePath();
         if (!arguments[2].isEmpty() && isRecent(new File(arguments[2]))) {
             System.exit(USE_PATH);
         } else if (!Files.isDirectory(home)) {
-            System.err.println("mvnw: no Maven 3.8.0 or newer in PATH; unpacking Maven to " + home);
+            System.err.println("mvnw: no Maven 3.10.0 or newer in PATH; unpacking Maven to " + home);
             try {
                 verify(archive);
                 unpack(archive, home);
@@ -38,7 +38,7 @@ public final class ChooseMaven {
 
     private static boolean isRecent(File script) {
         String[] jars = new File(script.getParentFile(), "../lib").list();
-        return jars != null && Stream.of(jars).anyMatch(name -> name.matches(MAVEN_3_8_OR_NEWER));
+        return jars != null && Stream.of(jars).anyMatch(name -> name.matches(MAVEN_3_10_OR_NEWER));
     }
 
     private static void verify(Path archive) throws IOException, NoSuchAlgorithmException {

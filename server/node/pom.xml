@@ -91,7 +91,7 @@
     </dependency>
     <!-- For the responses of the AdminServer. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>

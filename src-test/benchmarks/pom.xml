@@ -90,7 +90,6 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <silent>true</silent>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>

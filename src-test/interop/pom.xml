@@ -73,7 +73,7 @@
     <dependency>
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-common</artifactId>
-      <version>3.4.1</version>
+      <version>3.5.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

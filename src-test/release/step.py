@@ -3,7 +3,6 @@
 import fnmatch
 import re
 from dataclasses import dataclass, field
-from datetime import date
 from pathlib import Path
 
 OCCASIONS = ("change", "nightly", "release")
@@ -44,11 +43,9 @@ class Step:
     only_with_history: bool = False
     """src-test/run omits the step in a clone that has no commit of any release. Other steps that need a release fail there."""
     lint: bool = False
-    """In the release check, Maven also runs the linter, the format check and Javadoc. They take minutes, so one step for each JDK has them."""
-    jdk: int | None = 17
+    """In the release check, Maven also runs the linter, the format check and Javadoc. They take minutes, so only one step has them."""
+    jdk: int | None = 25
     """None leaves JAVA_HOME and PATH as they are."""
-    nights: tuple[int, int] = (1, 0)
-    """A nightly run includes the step if the day's number, divided by the first value, leaves the second."""
     parts: tuple["Step", ...] = ()
     """Smaller steps that together do the same. The workflows run these instead, at the same time."""
     minutes_max: float = 120
@@ -57,10 +54,6 @@ class Step:
     def may_skip(self, test_class: str, case: str) -> bool:
         """A report adds parameters and indexes to the name of a method."""
         return test_class in self.skips or any(f"{test_class}#{word}" in self.skips for word in re.findall(r"\w+", case))
-
-    def is_due(self, day: date) -> bool:
-        period, remainder = self.nights
-        return day.toordinal() % period == remainder
 
     def depends_on(self, path: str, is_lone_test: bool) -> bool:
         if is_lone_test and self.tests:

@@ -15,9 +15,6 @@ ZOOKEEPER_VERSIONS = ("3.5.10", "3.6.4", "3.7.2", "3.8.0", "3.8.4", "3.9.6", "3.
 BUILD = "./mvnw -B -q -DskipTests -pl server -am package"
 VERIFY = "./mvnw -B -ntp verify -Dsurefire.failIfNoSpecifiedTests=false"
 
-# The values of Step.nights. A release runs every step.
-NIGHTS_OF_JDK = {17: (2, 0), 25: (2, 1)}
-
 EVERYTHING = ("",)
 MANUAL_AND_DEPLOY = ("docs/", "deploy/", "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
 CLUSTER = ("src-test/cluster/",)
@@ -28,7 +25,6 @@ BROWSER = (("/usr/bin/chromium", "chromium"), ("/usr/bin/certutil", "libnss3-too
 SUITE_PROGRAMS = (("setfacl", "acl"), ("script", "bsdutils"), ("unshare", "util-linux"), ("ip", "iproute2"), ("ps", "procps"))
 KAZOO = ("iproute2", *(f"python3-{name}" for name in ("kazoo", "pytest", "mock", "objgraph", "pure-sasl", "gevent", "eventlet")))
 CLICKHOUSE = ("clickhouse-server", "iproute2")
-NPM = (("npm", "npm"),)
 PRODUCTION = ("iproute2", "nftables", "openssl", "curl", "netcat-openbsd", "iputils-ping", "sysstat", "procps", "python3-kazoo")
 KERBEROS = ("krb5-kdc", "krb5-admin-server", "krb5-user")
 
@@ -49,8 +45,7 @@ SUITE_SKIPS = (
     "InstallationDoctorTest#anUnreadableLogIsABlocker",
     "TlsErrorsTest#aMissingPermissionIsNamed",
 )
-NEED_A_NEWER_JDK = ("VirtualThreadsTest", "StartupDoctorTest#aNewJavaRefusesTheSecurityManagerAndAcceptsAnAutomaticArchive")
-# No package provides what these need: IPv6, an overlay in a user namespace, and a default heap below 16 GB on newer JDKs.
+# No package provides what these need: IPv6, an overlay in a user namespace, and a default heap below 16 GB.
 DEPEND_ON_THE_MACHINE = (
     "FourLetterWordTest#anAddressOfVersionSixNeedsNoBracketsAndMayHaveThem",
     "FileChangesTest#recoverRefusesAConfigurationThatIsPartOfTheImage",
@@ -88,7 +83,7 @@ def verify(name: str, options: str, occasion: str, parts: tuple[Step, ...] = ())
         EVERYTHING,
         occasions=(occasion,),
         suite=True,
-        skips=SUITE_SKIPS + NEED_A_NEWER_JDK + DEPEND_ON_THE_MACHINE + (NEED_ROOT if os.geteuid() != 0 else ()),
+        skips=SUITE_SKIPS + DEPEND_ON_THE_MACHINE + (NEED_ROOT if os.geteuid() != 0 else ()),
         programs=SUITE_PROGRAMS + BROWSER,
         jdk=None,
         parts=parts,
@@ -96,23 +91,23 @@ def verify(name: str, options: str, occasion: str, parts: tuple[Step, ...] = ())
     )
 
 
-def suite(jdk: int) -> list[Step]:
+def suite() -> list[Step]:
     """-Dtest selects the tests of all tiers, and -Dlong makes them run at CI's size."""
-    common = {"suite": True, "skips": SUITE_SKIPS + (NEED_A_NEWER_JDK if jdk == 17 else ()), "jdk": jdk, "root": True, "nights": NIGHTS_OF_JDK[jdk]}
+    common = {"suite": True, "skips": SUITE_SKIPS, "root": True}
     rest = ",".join(["**/*Test", "!**/*$*", *(f"!io/paddock/{package}/**/*" for package, _, _ in SUITE_PARTS.values())])
-    steps = [Step(f"jdk{jdk}-rest", f"{VERIFY} -Dlong -Dtest.quiet '-Dtest={rest}'", EVERYTHING, programs=SUITE_PROGRAMS, lint=True, **common)]
+    steps = [Step("suite-rest", f"{VERIFY} -Dlong -Dtest.quiet '-Dtest={rest}'", EVERYTHING, programs=SUITE_PROGRAMS, lint=True, **common)]
     for name, (package, module, reads) in SUITE_PARTS.items():
         command = f"{VERIFY} -Dlong -Dtest.quiet -pl {module} -am '-Dtest=io/paddock/{package}/**/*Test'"
         programs = SUITE_PROGRAMS + (BROWSER if name == "server" else ())
-        steps.append(Step(f"jdk{jdk}-{name}", command, (module + "/", *reads), programs=programs, **common))
+        steps.append(Step(f"suite-{name}", command, (module + "/", *reads), programs=programs, **common))
     return steps
 
 
 def long_tier_parts() -> tuple[Step, ...]:
     """The suite's parts, without the tests of the extended tier."""
     return tuple(
-        replace(part, name=part.name.replace("jdk17", "long"), command=part.command + " -DexcludedGroups=extended", occasions=("change",))
-        for part in suite(17)
+        replace(part, name=part.name.replace("suite", "long"), command=part.command + " -DexcludedGroups=extended", occasions=("change",))
+        for part in suite()
     )
 
 
@@ -153,19 +148,15 @@ STEPS = [
     ),
     Step("workflows", ".ci/actionlint", (".github/",), programs=(("shellcheck", "shellcheck"),), jdk=None),
     Step("monitoring-rules", "src-test/monitoring/run rules", ("src-test/monitoring/", "deploy/"), packages=("prometheus",), jdk=None),
-    Step("monitoring-schema", "src-test/monitoring/run schema", ("src-test/monitoring/", "deploy/"), programs=NPM, jdk=None),
+    Step("monitoring-schema", "src-test/monitoring/run schema", ("src-test/monitoring/", "deploy/"), jdk=None),
     Step("monitoring-live", f"{BUILD} && src-test/monitoring/run live", ("src-test/monitoring/", "deploy/"), packages=("prometheus", "openssl")),
     Step("kazoo", f"{BUILD} && src-test/kazoo/run", ("src-test/kazoo/",), packages=KAZOO),
     Step("consumers-self-test", "python3 src-test/consumers/test_run.py", ("src-test/consumers/",), jdk=None),
-    *(
-        Step(f"consumers-jdk{jdk}", "src-test/consumers/run", ("src-test/consumers/", "docs/"), jdk=jdk, nights=nights)
-        for jdk, nights in NIGHTS_OF_JDK.items()
-    ),
+    Step("consumers", "src-test/consumers/run", ("src-test/consumers/", "docs/")),
     Step(
         "clickhouse",
         f"{BUILD} && src-test/clickhouse/run && src-test/clickhouse/run restore",
         ("src-test/clickhouse/",),
-        programs=NPM,
         packages=CLICKHOUSE,
     ),
     Step(
@@ -204,7 +195,6 @@ STEPS = [
         # The part "access" needs ClickHouse, and the jars of Curator and ZooKeeper that this module fetches.
         "./mvnw -B -q -DskipTests -pl src-test/interop -am package && src-test/clickhouse/run install && src-test/production/check --mode tls",
         ("src-test/production/", "src-test/clickhouse/", "docs/"),
-        programs=NPM,
         packages=PRODUCTION + CLICKHOUSE,
         root=True,
     ),
@@ -219,7 +209,7 @@ STEPS = [
         "production-open",
         "./mvnw -B -q -DskipTests -pl src-test/interop -am package && src-test/production/check --mode open",
         ("src-test/production/", "src-test/clickhouse/", "docs/"),
-        programs=(("clickhouse-server", "clickhouse-server"), ("node", "nodejs")),
+        programs=(("clickhouse-server", "clickhouse-server"),),
         packages=PRODUCTION,
         root=True,
     ),
@@ -262,8 +252,7 @@ STEPS = [
         )
         for each in ZOOKEEPER_VERSIONS
     ),
-    *suite(17),
-    *suite(25),
+    *suite(),
     maven("seeds", "src-test/simulation", "SimulationTest", "-Dprofile=full -Dseconds=600"),
     maven("directed-seeds", "src-test/simulation", "SimulationTest", "-Dprofile=directed -Dseconds=600"),
     maven(

@@ -10,7 +10,6 @@ import sys
 import tempfile
 import unittest
 from collections import defaultdict
-from datetime import date, timedelta
 from pathlib import Path
 
 sys.dont_write_bytecode = True
@@ -230,12 +229,6 @@ class RunTest(RepositoryCase):
         self.assertEqual(self.last_line(0, "release", "a*"), "1 passed, 0 failed, 0 skipped")
         self.assertEqual(self.last_line(1, "release", "a2"), "0 passed, 1 failed, 0 skipped")
 
-    def test_only_a_nightly_run_without_names_omits_the_steps_that_are_not_due(self) -> None:
-        self.define(a={}, never={"nights": (1, 1)})
-        self.assertEqual(json.loads(self.last_line(0, "nightly", "--matrix")), ["a"])
-        self.assertEqual(json.loads(self.last_line(0, "nightly", "--matrix", "*")), ["a", "never"])
-        self.assertEqual(json.loads(self.last_line(0, "release", "--matrix")), ["a", "never"])
-
     def test_a_run_continues_and_names_every_failure_and_unexpected_skip(self) -> None:
         self.define(
             script={"command": "false"},
@@ -302,12 +295,6 @@ class StepsTest(unittest.TestCase):
                 for test in (*step.tests, *step.skips, *re.findall(r"\w+#\w+", step.command)):
                     name, _, method = test.partition("#")
                     self.assertTrue(any(f"void {method}" in file.read_text() for file in sources[name]), test)
-
-    def test_each_night_has_one_jdk_and_each_week_has_every_step(self) -> None:
-        week = [date(2027, 1, 4) + timedelta(days) for days in range(7)]
-        for day in week:
-            self.assertEqual(len({step.jdk for step in STEPS if step.name.startswith("jdk") and step.is_due(day)}), 1)
-        self.assertEqual([step.name for step in STEPS if not any(map(step.is_due, week))], [])
 
 
 if __name__ == "__main__":

@@ -80,7 +80,7 @@ def warnings(output: str, lint_properties: str) -> list[str]:
 
 def jdk_tool(name: str) -> str:
     home = os.environ.get("JAVA_HOME")
-    return shutil.which(f"{home}/bin/{name}" if home else name) or sys.exit(f"Cannot find {name}. Set JAVA_HOME to a JDK 17 or newer.")
+    return shutil.which(f"{home}/bin/{name}" if home else name) or sys.exit(f"Cannot find {name}. Set JAVA_HOME to a JDK 25 or newer.")
 
 
 def libraries(root: Path) -> str:

@@ -68,7 +68,6 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <silent>true</silent>
               <outputDirectory>${project.build.directory}/apache-${zookeeper.version}</outputDirectory>
               <artifactItems>
                 <artifactItem>
@@ -239,7 +238,6 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <silent>true</silent>
               <outputDirectory>${project.build.directory}/apache-${zookeeper.oldest.mixed.version}</outputDirectory>
               <artifactItems>
                 <artifactItem>
@@ -262,7 +260,6 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <silent>true</silent>
               <outputDirectory>${project.build.directory}/apache-${zookeeper.old.version}</outputDirectory>
               <artifactItems>
                 <artifactItem>
@@ -311,7 +308,6 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <silent>true</silent>
               <outputDirectory>${project.build.directory}/netty-old</outputDirectory>
               <artifactItems>
                 <artifactItem>

@@ -68,7 +68,7 @@ def install(ensemble: Ensemble) -> None:
     jars = [CURATOR / f"curator-{name}/{version}/curator-{name}-{version}.jar" for name in ("client", "framework", "recipes")]
     expect(ZOOKEEPER.is_dir() and all(jar.exists() for jar in jars), "Curator is missing. Run: ./mvnw -DskipTests package")
     has_clickhouse = CHDB.is_dir() if ensemble.security.hardened else ensemble["clickhouse"].succeeds("type node clickhouse-server")
-    expect(has_clickhouse, "ClickHouse is missing. Run: apt-get install clickhouse-server nodejs npm; src-test/clickhouse/run install")
+    expect(has_clickhouse, "ClickHouse is missing. Install Node.js 26, and run: apt-get install clickhouse-server; src-test/clickhouse/run install")
     expect(ensemble["kazoo"].succeeds("/usr/bin/python3 -c 'import kazoo'"), "kazoo is missing. Run: apt-get install python3-kazoo")
     ensemble["curator"].run("mkdir /tmp/jars")
     for jar in [*jars, *sorted(GUAVA.glob("guava/*/*-jre.jar"))[-1:], *ZOOKEEPER.glob("*.jar")]:

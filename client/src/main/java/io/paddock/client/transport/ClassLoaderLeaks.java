@@ -1,11 +1,5 @@
 package io.paddock.client.transport;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.runtime.ObjectMethods;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-
 /** Prevents references from the JDK that would retain the class loader of an undeployed application. Thread-safe. */
 final class ClassLoaderLeaks {
 
@@ -34,26 +28,6 @@ final class ClassLoaderLeaks {
                     System.clearProperty(NETTY_JFR);
                 }
             }
-        }
-    }
-
-    /**
-     * Java 17 retains the last record class whose generated methods it has linked, in {@code MethodHandle.asTypeCache}. This method evicts
-     * that class by linking the same methods for a JDK class.
-     */
-    static void evictRecordClasses() {
-        if (!UNLOADABLE || Runtime.version().feature() > 17) {
-            return;
-        }
-        try {
-            MethodHandle getter = MethodHandles.identity(String.class);
-            for (String method : List.of("equals", "hashCode", "toString")) {
-                ObjectMethods.bootstrap(
-                        MethodHandles.lookup(), method, MethodHandle.class, String.class, "value", getter);
-            }
-        } catch (Throwable e) {
-            LoggerFactory.getLogger(ClassLoaderLeaks.class)
-                    .debug("Cannot evict record classes from the JDK's cache.", e);
         }
     }
 }

@@ -173,9 +173,6 @@ public final class ClientLoop implements AutoCloseable {
     public void awaitThreads() throws InterruptedException {
         long startNanos = System.nanoTime();
         threads.awaitExitWhile(() -> closeCalled && System.nanoTime() - startNanos < EXIT_WAIT_NANOS);
-        if (closeCalled) {
-            ClassLoaderLeaks.evictRecordClasses();
-        }
     }
 
     /** The queue holds at most one task per attempt to connect. */

@@ -1,10 +1,10 @@
 package io.paddock.common.login;
 
 import java.security.Principal;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Date;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.security.auth.RefreshFailedException;
@@ -124,14 +124,15 @@ public final class JaasLogin {
     }
 
     /** Runs the action as the authenticated subject. */
-    public <T> T as(PrivilegedExceptionAction<T> action) throws SaslException {
+    public <T> T as(Callable<T> action) throws SaslException {
         try {
-            return Subject.doAs(subject, action);
-        } catch (PrivilegedActionException failed) {
-            if (failed.getException() instanceof SaslException known) {
-                throw known;
-            }
-            throw new SaslException(failed.getException().getMessage(), failed.getException());
+            return Subject.callAs(subject, action);
+        } catch (CompletionException failed) {
+            throw switch (failed.getCause()) {
+                case SaslException known -> known;
+                case RuntimeException unchecked -> throw unchecked;
+                case Throwable other -> new SaslException(other.getMessage(), other);
+            };
         }
     }
 

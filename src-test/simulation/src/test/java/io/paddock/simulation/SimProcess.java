@@ -532,8 +532,7 @@ final class SimProcess implements PeerWorld {
         } else if (packet.type() == PacketType.FOLLOWER_INFO) {
             world.witness().promises(peer, Zxid.epoch(packet.zxid()), "FOLLOWERINFO");
         }
-        long treeEnd = history.recent().end();
-        world.network().send(sid, link, peer.space().filterSent(packet, treeEnd), null);
+        world.network().send(sid, link, peer.space().filterSent(packet, history.committed()), null);
     }
 
     @Override

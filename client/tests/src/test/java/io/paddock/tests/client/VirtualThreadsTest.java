@@ -13,11 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
-/** Applications whose threads are virtual, where the JDK has them. */
-@EnabledForJreRange(min = JRE.JAVA_21)
+/** Applications whose threads are virtual. */
 class VirtualThreadsTest extends ClientSuite {
 
     private static final int THREADS = 500;
@@ -25,9 +22,8 @@ class VirtualThreadsTest extends ClientSuite {
     private ExecutorService virtual;
 
     @BeforeEach
-    void open() throws ReflectiveOperationException {
-        virtual = (ExecutorService)
-                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+    void open() {
+        virtual = Executors.newVirtualThreadPerTaskExecutor();
     }
 
     @AfterEach

@@ -1,7 +1,5 @@
 package io.paddock.server.admin;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.paddock.server.admin.Maintenance.ReloadReport;
 import io.paddock.server.json.Jackson;
 import java.io.IOException;
@@ -10,6 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Validates the parameters of the AdminServer's {@link Maintenance} commands, and builds the fields of their responses. The parameter and
@@ -60,21 +61,21 @@ public final class MaintenanceCommands {
     }
 
     private static void readBody(byte[] body, Map<String, List<String>> parameters) {
-        try (JsonParser json = Jackson.FACTORY.createParser(body)) {
+        try (JsonParser json = Jackson.parser(body, 0, body.length)) {
             JsonToken first = json.nextToken();
             if (first == null) {
                 return;
             }
-            while (first == JsonToken.START_OBJECT && json.nextToken() == JsonToken.FIELD_NAME) {
+            while (first == JsonToken.START_OBJECT && json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 json.nextToken();
-                parameters.computeIfAbsent(name, unused -> new ArrayList<>()).add(json.getText());
+                parameters.computeIfAbsent(name, unused -> new ArrayList<>()).add(json.getString());
                 json.skipChildren();
             }
             if (first != JsonToken.START_OBJECT || json.nextToken() != null) {
                 throw new IOException("not one object");
             }
-        } catch (IOException malformed) {
+        } catch (IOException | JacksonException malformed) {
             throw new IllegalArgumentException(
                     "Invalid JSON in the request body; send one object such as {\"percentage\": 25}, or no body",
                     malformed);

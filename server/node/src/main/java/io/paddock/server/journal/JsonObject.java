@@ -1,16 +1,15 @@
 package io.paddock.server.journal;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.server.json.Jackson;
 import io.paddock.server.json.JsonReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
 
 /** A parsed JSON object. Each accessor throws {@link IllegalArgumentException} if its field is missing or has another type. */
 record JsonObject(Map<?, ?> values) {
@@ -44,23 +43,21 @@ record JsonObject(Map<?, ?> values) {
     /** Writes one line of UTF-8. The values are strings, numbers, booleans, null and lists of these. */
     static byte[] encode(Map<String, Object> fields) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-        try (JsonGenerator json = Jackson.FACTORY.createGenerator(bytes)) {
+        try (JsonGenerator json = Jackson.generator(bytes)) {
             json.writeStartObject();
             for (Map.Entry<String, Object> field : fields.entrySet()) {
-                json.writeFieldName(field.getKey());
+                json.writeName(field.getKey());
                 if (field.getValue() instanceof List<?> elements) {
                     json.writeStartArray();
                     for (Object element : elements) {
-                        json.writePOJO(element);
+                        Jackson.writeScalar(json, element);
                     }
                     json.writeEndArray();
                 } else {
-                    json.writePOJO(field.getValue());
+                    Jackson.writeScalar(json, field.getValue());
                 }
             }
             json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
     }

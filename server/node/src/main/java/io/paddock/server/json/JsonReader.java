@@ -1,35 +1,46 @@
 package io.paddock.server.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads a sequence of JSON objects as maps, lists, strings, longs, doubles and booleans. Owned by the reading thread. */
 public final class JsonReader {
 
-    /** The input has another JSON value where an object must start. */
-    public static final class NotAnObject extends JsonParseException {
+    /** The input is not the expected JSON. Any other {@link IOException} comes from the stream, or reports too large an object. */
+    public static class Malformed extends IOException {
         private static final long serialVersionUID = 1L;
 
-        private NotAnObject(JsonParser json) {
-            super(json, "expected an object");
+        private Malformed(String message, JacksonException cause) {
+            super(message, cause);
+        }
+    }
+
+    /** The input has another JSON value where an object must start. */
+    public static final class NotAnObject extends Malformed {
+        private static final long serialVersionUID = 1L;
+
+        private NotAnObject() {
+            super("expected an object", null);
         }
     }
 
     /** A value is inside more objects and arrays than the caller of {@link #parse} allows. */
-    public static final class TooDeep extends JsonParseException {
+    public static final class TooDeep extends Malformed {
         private static final long serialVersionUID = 1L;
 
-        private TooDeep(JsonParser json) {
-            super(json, "a value is nested too deeply");
+        private TooDeep() {
+            super("a value is nested too deeply", null);
         }
     }
 
@@ -55,7 +66,12 @@ public final class JsonReader {
                         .maxNestingDepth(STREAM_DEPTH_MAX)
                         .build())
                 .build();
-        return new JsonReader(factory.createParser(in), objectBytesMax, STREAM_DEPTH_MAX);
+        try {
+            return new JsonReader(
+                    factory.createParser(ObjectReadContext.empty(), in), objectBytesMax, STREAM_DEPTH_MAX);
+        } catch (JacksonException e) {
+            throw checked(e);
+        }
     }
 
     /**
@@ -64,28 +80,38 @@ public final class JsonReader {
      * @param depthMax the maximum number of objects and arrays around a value
      */
     public static Map<String, Object> parse(byte[] bytes, int from, int length, int depthMax) throws IOException {
-        try (JsonParser json = Jackson.FACTORY.createParser(bytes, from, length)) {
+        try (JsonParser json = Jackson.parser(bytes, from, length)) {
             Map<String, Object> fields = new JsonReader(json, Integer.MAX_VALUE, depthMax).next();
             if (fields == null) {
-                throw new NotAnObject(json);
+                throw new NotAnObject();
             }
             return fields;
+        } catch (JacksonException e) {
+            throw checked(e);
         }
     }
 
     /** Returns null at the end of the input. */
     public Map<String, Object> next() throws IOException {
-        JsonToken first = json.nextToken();
-        if (first != null && first != JsonToken.START_OBJECT) {
-            throw new NotAnObject(json);
+        try {
+            JsonToken first = json.nextToken();
+            if (first != null && first != JsonToken.START_OBJECT) {
+                throw new NotAnObject();
+            }
+            objectStart = json.currentLocation().getByteOffset();
+            return first == null ? null : object(0);
+        } catch (JacksonException e) {
+            throw checked(e);
         }
-        objectStart = json.currentLocation().getByteOffset();
-        return first == null ? null : object(0);
+    }
+
+    private static IOException checked(JacksonException e) {
+        return e instanceof JacksonIOException wrapper ? wrapper.getCause() : new Malformed(e.getOriginalMessage(), e);
     }
 
     private Map<String, Object> object(int depth) throws IOException {
         Map<String, Object> fields = new LinkedHashMap<>();
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
+        while (json.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = json.currentName();
             fields.put(name, value(json.nextToken(), depth + 1));
         }
@@ -96,12 +122,12 @@ public final class JsonReader {
         if (json.currentLocation().getByteOffset() - objectStart > objectBytesMax) {
             throw new IOException("a JSON value has more than " + objectBytesMax + " bytes");
         } else if (depth > depthMax) {
-            throw new TooDeep(json);
+            throw new TooDeep();
         }
         return switch (token) {
             case START_OBJECT -> object(depth);
             case START_ARRAY -> array(depth);
-            case VALUE_STRING -> json.getText();
+            case VALUE_STRING -> json.getString();
             case VALUE_NUMBER_INT -> Long.valueOf(json.getLongValue());
             case VALUE_NUMBER_FLOAT -> Double.valueOf(json.getDoubleValue());
             case VALUE_TRUE, VALUE_FALSE -> Boolean.valueOf(json.getBooleanValue());

@@ -1,16 +1,14 @@
 package io.paddock.server.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /**
  * Writes maps as JSON. People read the responses of the AdminServer too, so the layout is the same as in ZooKeeper. A long text is read
@@ -27,17 +25,9 @@ public final class JsonText implements Iterator<String> {
 
     private JsonText(Map<String, ?> fields, boolean pretty, int chunkChars) {
         this.chunkChars = chunkChars;
-        try {
-            json = Jackson.FACTORY.createGenerator(out);
-            if (pretty) {
-                DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
-                printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
-                json.setPrettyPrinter(printer);
-            }
-            begin(fields);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write JSON to a string", e);
-        }
+        json = Jackson.generator(
+                out, pretty ? new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")) : null);
+        begin(fields);
     }
 
     /** Returns pretty-printed JSON. The values may be strings, numbers, booleans, null, and collections and maps of these. */
@@ -65,39 +55,35 @@ public final class JsonText implements Iterator<String> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        try {
-            while (hasNext() && out.getBuffer().length() < chunkChars) {
-                step();
-            }
-            if (hasNext()) {
-                json.flush();
-            } else {
-                json.close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write JSON to a string", e);
+        while (hasNext() && out.getBuffer().length() < chunkChars) {
+            step();
+        }
+        if (hasNext()) {
+            json.flush();
+        } else {
+            json.close();
         }
         String chunk = out.toString();
         out.getBuffer().setLength(0);
         return chunk;
     }
 
-    private void step() throws IOException {
+    private void step() {
         Iterator<?> rest = open.element();
-        boolean inObject = json.getOutputContext().inObject();
+        boolean inObject = json.streamWriteContext().inObject();
         if (!rest.hasNext()) {
             open.pop();
             end(inObject);
         } else if (inObject) {
             Map.Entry<?, ?> field = (Map.Entry<?, ?>) rest.next();
-            json.writeFieldName(String.valueOf(field.getKey()));
+            json.writeName(String.valueOf(field.getKey()));
             begin(field.getValue());
         } else {
             begin(rest.next());
         }
     }
 
-    private void begin(Object value) throws IOException {
+    private void begin(Object value) {
         if (value instanceof Map<?, ?> fields) {
             json.writeStartObject();
             open.push(fields.entrySet().iterator());
@@ -105,11 +91,11 @@ public final class JsonText implements Iterator<String> {
             json.writeStartArray();
             open.push(elements.iterator());
         } else {
-            json.writePOJO(value); // Without a codec, this accepts only strings, numbers, booleans and null.
+            Jackson.writeScalar(json, value);
         }
     }
 
-    private void end(boolean ofObject) throws IOException {
+    private void end(boolean ofObject) {
         if (ofObject) {
             json.writeEndObject();
         } else {

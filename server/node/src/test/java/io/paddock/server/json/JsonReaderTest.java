@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 class JsonReaderTest {
 
@@ -28,21 +27,23 @@ class JsonReaderTest {
             assertThat(reader.next()).isEqualTo(Map.of("a", 1L));
         }
         assertThatThrownBy(reader::next)
-                .isNotInstanceOf(JsonProcessingException.class)
+                .isNotInstanceOf(JsonReader.Malformed.class)
                 .hasMessage("a JSON value has more than 20 bytes");
     }
 
     @Test
     void aStreamMayEndOnlyBetweenObjects() throws IOException {
         assertThat(stream(" \n", 100).next()).isNull();
-        assertThatThrownBy(stream("{\"a\":[1", 100)::next).isInstanceOf(JsonProcessingException.class);
+        assertThatThrownBy(stream("{\"a\":[1", 100)::next).isInstanceOf(JsonReader.Malformed.class);
         assertThatThrownBy(stream("[]", 100)::next).isInstanceOf(JsonReader.NotAnObject.class);
     }
 
     @Test
     void aStreamMayNest100Levels() throws IOException {
         assertThat(stream(nested(100), 1_000).next()).containsKey("a");
-        assertThatThrownBy(stream(nested(101), 1_000)::next).isInstanceOf(StreamConstraintsException.class);
+        assertThatThrownBy(stream(nested(101), 1_000)::next)
+                .isInstanceOf(JsonReader.Malformed.class)
+                .hasCauseInstanceOf(StreamConstraintsException.class);
     }
 
     private static String nested(int levels) {

@@ -1,6 +1,5 @@
 package io.paddock.server.remote;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.paddock.common.protocol.AdminRequest;
 import io.paddock.server.admin.key.AdminKey;
 import io.paddock.server.admin.status.StatusParser;
@@ -225,7 +224,7 @@ public record AdminClient(
         try (body) {
             return Objects.requireNonNullElse(
                     JsonReader.of(withDeadline(body), RESPONSE_BYTES_MAX).next(), Map.of());
-        } catch (JsonProcessingException notJson) {
+        } catch (JsonReader.Malformed notJson) {
             return Map.of();
         } catch (IOException e) {
             throw incomplete(command, e);
@@ -233,8 +232,8 @@ public record AdminClient(
     }
 
     private IOException incomplete(String command, IOException cause) {
-        String reason = cause instanceof JsonProcessingException json ? json.getOriginalMessage() : cause.getMessage();
-        return new IOException("The response of " + url + "/" + command + " is incomplete: " + reason, cause);
+        return new IOException(
+                "The response of " + url + "/" + command + " is incomplete: " + cause.getMessage(), cause);
     }
 
     private static InputStream withDeadline(InputStream body) {

@@ -1,8 +1,8 @@
 package io.paddock.server.toolkit;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.paddock.server.tree.Tree;
 import java.io.IOException;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Prints a snapshot in the export format of the disk usage viewer ncdu. {@code ncdu -f FILE} then shows which subtrees

@@ -1,7 +1,5 @@
 package io.paddock.benchmarks.history;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.server.storage.FileDisk;
@@ -38,6 +36,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Generates logs, starts a server with a small heap on them, and searches all of them through the AdminServer. Meanwhile another client alternates
@@ -155,13 +156,14 @@ public final class HistoryBenchmark {
         String before = "";
         while (before != null) {
             String command = "history?recursive=true&path=" + RARE + before;
-            try (JsonParser json =
-                    new JsonFactory().createParser(open(adminPort, command).getInputStream())) {
+            try (JsonParser json = new JsonFactory()
+                    .createParser(
+                            ObjectReadContext.empty(), open(adminPort, command).getInputStream())) {
                 while (json.nextToken() != null) {
                     switch (json.currentToken().isScalarValue() ? json.currentName() + "" : "") {
                         case "op" -> changes++;
                         case "transactions" -> transactions += json.getLongValue();
-                        case "next" -> before = json.getValueAsString() == null ? null : "&before=" + json.getText();
+                        case "next" -> before = json.getValueAsString() == null ? null : "&before=" + json.getString();
                         default -> {}
                     }
                 }

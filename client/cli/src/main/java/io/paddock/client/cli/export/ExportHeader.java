@@ -1,11 +1,12 @@
 package io.paddock.client.cli.export;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.paddock.client.cli.output.Fields;
 import io.paddock.client.cli.output.Json;
 import java.io.IOException;
 import java.io.StringReader;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * The first line of an export, by which an import knows it: {@code {"export":1,"root":"/app"}}.
@@ -32,7 +33,7 @@ public record ExportHeader(String root, String chroot, int parentSequence, Strin
     static ExportHeader parse(String line) throws IOException {
         try (JsonParser json = Json.parser(new StringReader(line == null ? "" : line))) {
             return read(json);
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw new IOException("its first line is not a supported export header", e);
         }
     }

@@ -1,13 +1,14 @@
 package io.paddock.client.cli.export;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.paddock.client.cli.output.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 
 /**
  * Reads a file that the {@code export} command has written. The file is a sequence of JSON objects, and each object may span several lines.
@@ -40,7 +41,7 @@ public final class ExportReader implements AutoCloseable {
         this.json = Json.parser(new LineByLine());
         try {
             this.header = ExportHeader.read(json);
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw withLine(e);
         }
     }
@@ -75,7 +76,7 @@ public final class ExportReader implements AutoCloseable {
                         json, lines::number, complete -> endWith(complete ? Ending.COMPLETE : Ending.INCOMPLETE));
             }
             return node;
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw withLine(e);
         }
     }
@@ -95,11 +96,12 @@ public final class ExportReader implements AutoCloseable {
         return new IOException("line " + firstLine + ": " + problem);
     }
 
-    private IOException withLine(IOException e) {
+    private IOException withLine(Exception failure) {
+        Exception e = failure instanceof JacksonIOException wrapper ? wrapper.getCause() : failure;
         String problem = e.getMessage();
-        if (e instanceof JsonEOFException) {
+        if (e instanceof UnexpectedEndOfInputException) {
             problem = "the file ends inside a JSON object; it may be truncated";
-        } else if (e instanceof JsonProcessingException syntax) {
+        } else if (e instanceof JacksonException syntax) {
             // Remove the parser's own line numbers, which do not count blank lines. Also remove its hints about parser
             // features, which the user cannot enable.
             problem = "invalid JSON: "
@@ -120,7 +122,11 @@ public final class ExportReader implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        json.close();
+        try {
+            json.close();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        }
     }
 
     /** Returns text from at most one line per call, so that the parser's position is always on the line that was read last. */

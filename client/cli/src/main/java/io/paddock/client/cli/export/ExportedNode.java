@@ -1,8 +1,5 @@
 package io.paddock.client.cli.export;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeAcl;
 import io.paddock.client.NodeData;
@@ -26,6 +23,9 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * A znode as a line of an export: {@code
@@ -171,7 +171,7 @@ public record ExportedNode(
         try (JsonParser json = Json.parser(new StringReader(line))) {
             json.nextToken();
             return read(json, () -> 1, complete -> {});
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IOException(e.getOriginalMessage(), e);
         }
     }

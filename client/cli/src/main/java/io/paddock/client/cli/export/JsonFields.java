@@ -1,8 +1,5 @@
 package io.paddock.client.cli.export;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.PathCheck;
 import java.io.IOException;
@@ -12,6 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Reads the fields of one JSON object. Each error names the field, its value and what was expected.
@@ -52,7 +52,7 @@ public final class JsonFields {
 
     /** Moves to the value of the next field. Returns false at the end of the object. */
     boolean next() throws IOException {
-        if (json.nextToken() != JsonToken.FIELD_NAME) {
+        if (json.nextToken() != JsonToken.PROPERTY_NAME) {
             return false;
         }
         name = json.currentName();
@@ -75,7 +75,7 @@ public final class JsonFields {
         if (json.currentToken() != JsonToken.VALUE_STRING) {
             throw invalid(expected);
         }
-        String text = json.getText();
+        String text = json.getString();
         // UTF-8 cannot encode half of a surrogate pair, and Java would store a question mark.
         if (text.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
             throw new IOException(
@@ -86,7 +86,7 @@ public final class JsonFields {
 
     /** Returns a string, a number or a boolean as text. */
     String scalar(String expected) throws IOException {
-        return json.currentToken().isNumeric() || json.currentToken().isBoolean() ? json.getText() : text(expected);
+        return json.currentToken().isNumeric() || json.currentToken().isBoolean() ? json.getString() : text(expected);
     }
 
     /** Returns a time in ms, without its fractional part. */
@@ -179,14 +179,14 @@ public final class JsonFields {
         String value = switch (json.currentToken()) {
             case START_OBJECT -> "an object";
             case START_ARRAY -> "a list";
-            case VALUE_STRING -> quote(json.getText());
-            default -> json.getText();
+            case VALUE_STRING -> quote(json.getString());
+            default -> json.getString();
         };
         return new IOException(quote(name) + " is " + value + "; expected " + expected);
     }
 
     public static String quote(String text) {
         String shown = text.length() > QUOTED_CHARS_MAX ? text.substring(0, QUOTED_CHARS_MAX) + "..." : text;
-        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(shown)) + '"';
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(shown)) + '"';
     }
 }

@@ -1,15 +1,16 @@
 package io.paddock.client.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Map;
-import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.jr.ob.JSON;
 
 /**
  * Converts between JSON and records, maps, lists and scalars, for the shell and the tools. The components of a record are the fields of
@@ -22,46 +23,50 @@ public final class Json {
             .disable(JSON.Feature.USE_IS_GETTERS)
             .build();
 
+    private static final JsonFactory ASCII =
+            JsonFactory.builder().highestNonEscapedChar('~').build();
+
     private Json() {}
 
     /** Returns the value on one line, with a line feed. */
     public static String line(Object value) {
-        return text(value, json -> {});
+        return text(value, MAPPER.tokenStreamFactory(), MAPPER);
     }
 
     /** Like {@link #line}, but in ASCII, which is the same in every locale. */
     public static String asciiLine(Object value) {
-        return text(value, json -> json.setHighestNonEscapedChar('~'));
+        return text(value, ASCII, MAPPER);
     }
 
-    /** Like {@link #line}, but {@code layout} configures the generator first. */
-    public static String text(Object value, Consumer<JsonGenerator> layout) {
+    /** Like {@link #asciiLine}, but indented. */
+    public static String asciiIndented(Object value) {
+        return text(value, ASCII, MAPPER.with(JSON.Feature.PRETTY_PRINT_OUTPUT));
+    }
+
+    private static String text(Object value, TokenStreamFactory factory, ObjectWriteContext layout) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = MAPPER.getStreamingFactory().createGenerator(text)) {
-            layout.accept(json);
+        try (JsonGenerator json = factory.createGenerator(layout, text)) {
             MAPPER.write(value, json);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write JSON to a string", e);
         }
         return text.append('\n').toString();
     }
 
     /** Converts the fields of a server's response to a record. It ignores unknown fields. A missing field becomes null, 0 or false. */
     public static <T extends Record> T bind(Class<T> type, Map<String, ?> fields) throws IOException {
-        try (JsonParser json = MAPPER.getStreamingFactory().createParser(line(fields))) {
+        try (JsonParser json = MAPPER.tokenStreamFactory().createParser(MAPPER, line(fields))) {
             try {
                 return MAPPER.beanFrom(type, json);
-            } catch (JsonProcessingException e) {
+            } catch (JacksonException e) {
                 throw new IOException(
                         "The response has an invalid value at "
-                                + json.getParsingContext().pathAsPointer() + ".",
+                                + json.streamReadContext().pathAsPointer() + ".",
                         e);
             }
         }
     }
 
-    /** Returns a parser for any number of values. */
-    public static JsonParser parser(Reader text) throws IOException {
-        return MAPPER.getStreamingFactory().createParser(text);
+    /** Returns a parser for any number of values. It reports all failures as {@link JacksonException}, which is unchecked. */
+    public static JsonParser parser(Reader text) {
+        return MAPPER.tokenStreamFactory().createParser(MAPPER, text);
     }
 }

@@ -54,9 +54,9 @@ public final class TerminalConsole implements AutoCloseable {
     private static TerminalConsole open(TerminalBuilder builder, boolean errorTerminal, boolean raw)
             throws IOException {
         Terminal terminal = builder.system(true).dumb(true).build();
-        if (terminal.getWidth() <= 0 || terminal.getHeight() <= 0) {
+        if (terminal.getColumns() <= 0 || terminal.getRows() <= 0) {
             // Some that are made by programs do not say; the line editor would show three dots.
-            terminal.setSize(new Size(80, 24));
+            terminal.setSize(Size.of(80, 24));
         }
         return new TerminalConsole(terminal, errorTerminal, raw);
     }

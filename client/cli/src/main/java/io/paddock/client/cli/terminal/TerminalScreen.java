@@ -65,11 +65,11 @@ final class TerminalScreen implements Screen {
         if (terminal.getType().startsWith("dumb")) {
             return Integer.MAX_VALUE; // It has its own ways to scroll.
         }
-        return terminal.getHeight() > 0 ? terminal.getHeight() : ROWS;
+        return terminal.getRows() > 0 ? terminal.getRows() : ROWS;
     }
 
     @Override
     public int columns() {
-        return terminal.getWidth() > 0 ? terminal.getWidth() : COLUMNS;
+        return terminal.getColumns() > 0 ? terminal.getColumns() : COLUMNS;
     }
 }

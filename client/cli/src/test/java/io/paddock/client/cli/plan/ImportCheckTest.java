@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import io.paddock.client.cli.export.ExportReader;
 import io.paddock.client.cli.export.ExportedNode;
 import io.paddock.client.cli.output.Format;
@@ -34,6 +31,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.jr.ob.JSON;
 
 /** The forms of an export that an import accepts, and the errors for all others. */
 class ImportCheckTest {
@@ -226,13 +228,13 @@ class ImportCheckTest {
     /** Leaves out base64, in which several texts mean the same bytes. */
     private static List<String> pathsAndText(String export) throws IOException {
         List<String> values = new ArrayList<>();
-        try (JsonParser json = new JsonFactory().createParser(export)) {
+        try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), export)) {
             while (json.nextToken() != null) {
                 boolean wanted = "path".equals(json.currentName()) || "data".equals(json.currentName());
                 if (wanted
                         && json.currentToken().isScalarValue()
-                        && json.getText().matches("(?s)/.*|.*[{}].*")) {
-                    values.add(json.getText());
+                        && json.getString().matches("(?s)/.*|.*[{}].*")) {
+                    values.add(json.getString());
                 }
             }
         }
@@ -246,9 +248,10 @@ class ImportCheckTest {
     private static String pretty(String export) throws IOException {
         JsonFactory factory = new JsonFactory();
         StringWriter text = new StringWriter();
-        try (JsonParser in = factory.createParser(export)) {
+        try (JsonParser in = factory.createParser(ObjectReadContext.empty(), export)) {
             while (in.nextToken() != null) {
-                try (JsonGenerator out = factory.createGenerator(text).useDefaultPrettyPrinter()) {
+                try (JsonGenerator out =
+                        factory.createGenerator(JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT), text)) {
                     out.copyCurrentStructure(in);
                 }
                 text.append('\n');

@@ -99,15 +99,12 @@ class GuestClassLoaderTest {
                 .hasMessageContainingAll("found 4.1.", "needs Netty 4.2", "paddock-testing-shaded");
     }
 
-    /** Newer JDKs cache record classes softly. The JVM clears all soft references before an allocation fails. */
+    /** The JDK caches record classes softly. The JVM clears all soft references before an allocation fails. */
     private static void awaitCollection(WeakReference<ClassLoader> loader) {
-        boolean softly = Runtime.version().feature() > 17;
         long length = Runtime.getRuntime().maxMemory() / Long.BYTES;
-        assumeTrue(!softly || length < Integer.MAX_VALUE - 8, "the heap is larger than the largest array");
+        assumeTrue(length < Integer.MAX_VALUE - 8, "the heap is larger than the largest array");
         Eventually.eventually(Duration.ofSeconds(30), () -> {
-            if (softly) {
-                assertThatThrownBy(() -> LongBuffer.allocate((int) length)).isInstanceOf(OutOfMemoryError.class);
-            }
+            assertThatThrownBy(() -> LongBuffer.allocate((int) length)).isInstanceOf(OutOfMemoryError.class);
             System.gc();
             assertThat(loader.refersTo(null))
                     .as("the class loader is collected")

@@ -461,7 +461,7 @@ final class ServerState implements ServerView {
 
     /** Returns the thread ids of the event loops. */
     List<Long> loopThreads() {
-        return shards(shard -> Thread.currentThread().getId());
+        return shards(shard -> Thread.currentThread().threadId());
     }
 
     <T> T replica(Function<Replica, T> query) {

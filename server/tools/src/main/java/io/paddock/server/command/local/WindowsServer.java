@@ -166,10 +166,8 @@ public final class WindowsServer {
                 "-Dpaddock.start.privateData=true",
                 "-XX:+HeapDumpOnOutOfMemoryError",
                 "-XX:HeapDumpPath=java_pid.hprof",
-                "-XX:OnOutOfMemoryError=taskkill /f /pid %p"));
-        if (Runtime.version().feature() >= 24) {
-            command.add("--enable-native-access=ALL-UNNAMED");
-        }
+                "-XX:OnOutOfMemoryError=taskkill /f /pid %p",
+                "--enable-native-access=ALL-UNNAMED"));
         Path logging = Path.of(settings.variable("ZOOCFGDIR"), "logback.xml");
         if (Files.isRegularFile(logging)) {
             command.add("-Dlogback.configurationFile=" + logging);

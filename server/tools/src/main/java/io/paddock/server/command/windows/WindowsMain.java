@@ -71,7 +71,6 @@ public final class WindowsMain {
         setDefault("zookeeper.log.dir", settings.variable("ZOO_LOG_DIR"));
         setDefault("logback.statusListenerClass", "ch.qos.logback.core.status.NopStatusListener");
         setDefault("io.netty.jfr.enabled", "false");
-        setDefault("jdk.console", "java.base"); // Otherwise Java 22 to 24 treat a pipe as a console.
     }
 
     private static void setDefault(String property, String value) {

@@ -92,14 +92,14 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
     private static boolean isTooOld(String home, Report report) {
         try {
             Matcher version = JAVA_VERSION.matcher(home.isEmpty() ? "" : ServerJvm.text(Path.of(home, "release")));
-            if (!version.find() || Integer.parseInt(version.group(2)) >= 17) {
+            if (!version.find() || Integer.parseInt(version.group(2)) >= 25) {
                 return false;
             }
             report.blocker(
                     Check.ENVIRONMENT,
                     "JAVA_HOME",
                     home + " is Java " + version.group(1) + ".",
-                    "Set JAVA_HOME to Java 17 or newer.");
+                    "Set JAVA_HOME to Java 25 or newer.");
             return true;
         } catch (IOException | InvalidPathException unknown) {
             return false; // A later step detects an old Java, which fails to load the main class.
@@ -135,7 +135,7 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
             }
             int index = indexOfCause(failure, flags, step);
             if (index < 0) {
-                jvm.reportRefusal(SUBJECT, message(failure), "Set JAVA_HOME to a working Java 17 or newer.", report);
+                jvm.reportRefusal(SUBJECT, message(failure), "Set JAVA_HOME to a working Java 25 or newer.", report);
                 break;
             }
             String flag = flags.remove(index);

@@ -22,8 +22,7 @@ public final class ReportJson {
     private ReportJson() {}
 
     public static String of(Report report) {
-        return Json.text(
-                document(report), json -> json.setHighestNonEscapedChar(0x7f).useDefaultPrettyPrinter());
+        return Json.asciiIndented(document(report));
     }
 
     /** Returns the same object as a value, for the JSON of another command. */

@@ -141,7 +141,7 @@ class FailedStartTest extends WithOneServer {
         Outcome start = paddock.zkServer(
                 Map.of("JAVA_HOME", paddock.base().resolve("old").toString()), "start", file());
         assertThat(start.out()).isEqualTo(FAILED);
-        assertThat(start.err()).contains("Paddock needs Java 17 or newer, and " + java + " is older.");
+        assertThat(start.err()).contains("Paddock needs Java 25 or newer, and " + java + " is older.");
     }
 
     @Test

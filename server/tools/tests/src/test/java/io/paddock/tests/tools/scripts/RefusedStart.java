@@ -43,11 +43,11 @@ final class RefusedStart {
                 ? paddock.run(variables, paddock.script("zkDoctor.sh"), "--source-env", "--config", directory, file)
                 : paddock.run(variables, paddock.script("zkDoctor.sh"), file);
         // With an old Java, or a test's stand-in for Java, the doctor cannot run either, and says why.
-        boolean oldJava = output.contains("needs Java 17")
+        boolean oldJava = output.contains("needs Java 25")
                 || (variables.containsKey("JAVA_HOME") && doctor.err().contains("the check did not finish"));
         assertThat(doctor.out() + doctor.err())
                 .as("zkDoctor.sh on the installation whose start failed with:%n%s", output)
-                .contains(oldJava ? "needs Java 17" : "\nBLOCKER [");
+                .contains(oldJava ? "needs Java 25" : "\nBLOCKER [");
         assertThat(doctor.exitCode()).isEqualTo(2);
     }
 }

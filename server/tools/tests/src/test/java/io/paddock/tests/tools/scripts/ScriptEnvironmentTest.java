@@ -77,14 +77,21 @@ class ScriptEnvironmentTest extends WithOneServer {
     }
 
     @Test
-    void aJavaThatSamplesItsCountersDoesSoSeldomUnlessSomebodyElseHasChosen() throws IOException {
-        String seldom = " -XX:PerfDataSamplingInterval=500 ";
-        String file = server.file().toString();
-        assertThat(paddock.zkServer("print-cmd", file).out().contains(seldom))
-                .isEqualTo(Runtime.version().feature() < 25);
-        assertThat(paddock.zkServer(Map.of("JAVA_TOOL_OPTIONS", "-XX:PerfDataSamplingInterval=50"), "print-cmd", file)
-                        .out())
-                .doesNotContain(seldom);
+    void theShellAndTheToolsNameAJavaThatIsTooOld() throws IOException {
+        Path jdk = paddock.base().resolve("old jdk");
+        Path java = Files.createDirectories(jdk.resolve("bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\nexit 99\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21.0.5\"\n");
+        String error =
+                "Error: Paddock needs Java 25 or newer, and " + java + " is older. Set JAVA_HOME to a newer one.\n";
+
+        for (String script : List.of("zkCli.sh", "zkTxnLogToolkit.sh", "paddock")) {
+            Path file = paddock.home().resolve("bin").resolve(script);
+            assertThat(paddock.run(Map.of("JAVA_HOME", jdk.toString()), file, "--help"))
+                    .as(script)
+                    .isEqualTo(new Outcome(1, "", error));
+        }
     }
 
     @Test
@@ -282,14 +289,16 @@ class ScriptEnvironmentTest extends WithOneServer {
     void theVersionOfJavaIsFoundBehindTheLauncherOfMacOs() throws IOException {
         Path usr = paddock.base().resolve("usr");
         Path jdk = Files.createDirectories(paddock.base().resolve("a jdk"));
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25\"\n");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"17\"\n");
         for (Path program : List.of(usr.resolve("bin/java"), usr.resolve("libexec/java_home"))) {
             Files.createDirectories(program.getParent());
             Files.writeString(program, "#!/bin/sh\necho '" + jdk + "'\n");
             assertThat(program.toFile().setExecutable(true)).isTrue();
         }
         Map<String, String> macOs = Map.of("JAVA_HOME", "", "PATH", usr + "/bin:" + Bash.searchPath());
-        assertThat(paddock.zkServer(macOs, "print-cmd").out()).contains(" --enable-native-access=ALL-UNNAMED ");
+        assertThat(paddock.run(macOs, paddock.home().resolve("bin/zkCli.sh"), "--help")
+                        .err())
+                .contains("needs Java 25 or newer");
     }
 
     @Test
