@@ -68,7 +68,7 @@
     <!-- Omits Surefire's two lines for each class. Its option printSummary would also omit the totals. -->
     <test.hideClasses>${test.quiet}</test.hideClasses>
     <!-- A pattern of further files that the linter skips. It matches none, except in the profile format-changed-files. -->
-    <lint.unchanged>(?!)</lint.unchanged>
+    <lint.unchanged>none</lint.unchanged>
     <!-- These two tell .mvn/stale-classes.xml how much the linter checks. -->
     <lint.level/>
     <lint.scope>and all others</lint.scope>
@@ -711,7 +711,7 @@
         </file>
       </activation>
       <properties>
-        <lint.unchanged>(?!.*/(${lint.changed})).*</lint.unchanged>
+        <lint.unchanged>.*/(${lint.same}none)</lint.unchanged>
         <lint.scope/>
       </properties>
       <build>
@@ -721,7 +721,7 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Sets lint.changed to a pattern of the module's changed and new files, or of all files if git fails. -->
+                <!-- Sets lint.same to a pattern of the module's unchanged files, or of none if git fails. Error Prone's patterns have no negation. -->
                 <id>changed-files</id>
                 <phase>initialize</phase>
                 <goals>
@@ -734,20 +734,17 @@
                           resultproperty="changed.result">
                       <arg line="diff --name-only origin/HEAD -- src"/>
                     </exec>
-                    <exec executable="git" failifexecutionfails="false" outputproperty="changed.new" errorproperty="changed.error">
-                      <arg line="ls-files --others --exclude-standard --full-name -- src"/>
+                    <exec executable="git" failifexecutionfails="false" outputproperty="changed.tracked" errorproperty="changed.error">
+                      <arg line="ls-files --full-name -- src"/>
                     </exec>
-                    <loadresource property="changed.pattern">
-                      <string value="${changed.edited}&#10;${changed.new}&#10;"/>
-                      <filterchain>
-                        <tokenfilter delimOutput="|">
-                          <containsregex pattern="\.java"/>
-                          <replaceregex pattern="[^\w/]" replace="." flags="g"/>
-                        </tokenfilter>
-                      </filterchain>
-                    </loadresource>
-                    <property name="changed.pattern" value=""/>
-                    <condition property="lint.changed" value="${changed.pattern}(?!)" else=".*">
+                    <pathconvert property="changed.others" pathsep="|">
+                      <difference>
+                        <tokens><string value="${changed.tracked}"/><linetokenizer/></tokens>
+                        <tokens><string value="${changed.edited}"/><linetokenizer/></tokens>
+                      </difference>
+                      <regexpmapper from="^[\w/-]+\.java$" to="\0"/>
+                    </pathconvert>
+                    <condition property="lint.same" value="${changed.others}|" else="">
                       <equals arg1="${changed.result}" arg2="0"/>
                     </condition>
                   </target>
@@ -908,6 +905,8 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
+                  <!-- A switch on types is linked when it first runs, which can be in an election or in a short command. -->
+                  <arg>-Xep:IfChainToSwitch:OFF</arg>
                   <arg>-XepExcludedPaths:.*/(target/generated-(test-)?sources/.*|${lint.older})|${lint.unchanged}</arg>
                 </compilerArgs>
               </configuration>

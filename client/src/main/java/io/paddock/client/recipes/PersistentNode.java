@@ -179,6 +179,7 @@ public final class PersistentNode implements AutoCloseable {
      * for a connection for at most {@code connectionWait}. After a {@link io.paddock.client.DidNotHappenException}, the recipe keeps the
      * previous data.
      */
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     public CompletableFuture<Void> update(byte[] newData) {
         if (RecipeSupport.of(client).countResults(0) <= 0) {
             return RecipeFuture.rejected();

@@ -73,7 +73,7 @@ final class SessionInbox {
 
     private synchronized void failAllWithoutLoop() {
         for (Call<?> call = outbox.takeAll(); call != null; call = call.next) {
-            var unused = call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the client is closed");
+            var _ = call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the client is closed");
         }
     }
 }

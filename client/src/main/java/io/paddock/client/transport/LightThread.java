@@ -48,6 +48,7 @@ final class LightThread implements IoThread {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     public Pipe pipe(FrameChannel frames, String host, ChannelSetup setup) {
         if (setup != ChannelSetup.PLAIN) {
             throw new IllegalStateException("a light loop supports only plaintext connections");

@@ -103,8 +103,7 @@ class InlineStepsTest {
 
     private boolean runsOnIoThread(Function<Client, CompletableFuture<?>> request, int dataBytes) throws Exception {
         CompletableFuture<Boolean> onIoThread = new CompletableFuture<>();
-        var unused =
-                request.apply(RecipeSupport.of(client).steps()).thenRun(() -> onIoThread.complete(loop.isCurrent()));
+        var _ = request.apply(RecipeSupport.of(client).steps()).thenRun(() -> onIoThread.complete(loop.isCurrent()));
         connection.reply(connection.next().xid(), 1, ErrorCode.OK, body -> {
             body.int32(dataBytes);
             for (int bytes = 0; bytes < dataBytes + STAT_BYTES; bytes += Integer.BYTES) {

@@ -130,23 +130,23 @@ final class PemText {
     }
 
     private static Candidate candidate(Block block, char[] password) throws IOException, GeneralSecurityException {
-        switch (block.label()) {
+        return switch (block.label()) {
             case "PRIVATE KEY", "ENCRYPTED PRIVATE KEY" -> {
                 PrivateKey key = key(
                         block.label().startsWith("ENCRYPTED")
                                 ? decrypted(block.content(), password)
                                 : new PKCS8EncodedKeySpec(block.content()));
-                return publicKey -> key;
+                yield publicKey -> key;
             }
             case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> {
                 TraditionalKey key = traditional(block, password);
-                return publicKey ->
+                yield publicKey ->
                         KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(key.asPkcs8(publicKey));
             }
             default ->
                 throw new IOException("its private key has the unsupported format " + block.label()
                         + "; convert the key to PKCS#8 with openssl pkcs8 -topk8 -nocrypt");
-        }
+        };
     }
 
     private static TraditionalKey traditional(Block block, char[] password)

@@ -70,7 +70,7 @@ interface ObservedSession {
     record OfPaddock(Client client) implements ObservedSession {
         @Override
         public void write(String path, byte[] data, Consumer<Boolean> onResult) {
-            var unused = client.setData(path, data, Client.ANY_VERSION)
+            var _ = client.setData(path, data, Client.ANY_VERSION)
                     .whenComplete((stat, failure) -> onResult.accept(failure == null));
         }
 
@@ -81,7 +81,7 @@ interface ObservedSession {
 
         @Override
         public void close() {
-            var unused = client.closeAsync();
+            var _ = client.closeAsync();
         }
     }
 

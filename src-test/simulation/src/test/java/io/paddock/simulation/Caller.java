@@ -67,6 +67,7 @@ record Caller(List<AuthId> identities) {
     }
 
     /** The ACL that a create or a setACL of this caller stores. It is empty if the requested ACL is invalid. */
+    @SuppressWarnings("MixedMutabilityReturnType") // Callers only read the result.
     List<Acl> stored(List<Acl> requested) {
         List<AuthId> users =
                 identities.stream().filter(own -> own.scheme().equals("digest")).toList();

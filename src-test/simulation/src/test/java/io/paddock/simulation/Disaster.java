@@ -45,6 +45,7 @@ final class Disaster {
     }
 
     /** Takes a lock in a new session, and returns its token. Returns 0 if a fault prevents that. */
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     long tryLock(SimPeer peer) {
         if (!peer.serves()) {
             return 0;

@@ -97,6 +97,7 @@ final class FinalChecks {
     }
 
     /** One that comes back to an ensemble in which nobody writes any more stays, and so do the others. */
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     private void comeBackToRest() {
         simulation.run(2 * LONGEST_SESSION_MS); // The sessions that were left end in transactions.
         simulation.requireExpired(

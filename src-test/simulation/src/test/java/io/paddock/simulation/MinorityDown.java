@@ -59,7 +59,7 @@ final class MinorityDown {
         int offset = luck.below(servers.size());
         return servers.stream()
                 .sorted(Comparator.comparing((SimPeer server) -> !server.listens())
-                        .thenComparing(server -> (server.sid() + offset) % servers.size()))
+                        .thenComparingLong(server -> (server.sid() + offset) % servers.size()))
                 .toList();
     }
 

@@ -172,6 +172,10 @@ class ObserverScenarioTest {
     /** To the leader both observers are one learner, so it cannot tell that the session has moved. */
     @Test
     void aLateWriteIsDroppedAfterItsSessionMovesBetweenObserversOfOneMaster() {
+        assertThatALateWriteIsDropped();
+    }
+
+    private void assertThatALateWriteIsDropped() {
         SimPeer leader = ensemble();
         Probe left = stage.session(stage.peer(4));
         Probe bystander = stage.session(stage.peer(4));
@@ -188,7 +192,7 @@ class ObserverScenarioTest {
     @Test
     void withoutMarkersAnObserverMasterRefusesALateWriteOfAMovedSession() {
         stage.withoutMarkers();
-        aLateWriteIsDroppedAfterItsSessionMovesBetweenObserversOfOneMaster();
+        assertThatALateWriteIsDropped();
     }
 
     @Test

@@ -98,7 +98,7 @@ class PurgeScriptScenarioTest {
     private static List<String> named(List<String> files, String prefix) {
         return files.stream()
                 .filter(name -> name.startsWith(prefix))
-                .sorted(Comparator.comparing((String name) -> Long.parseLong(name.substring(prefix.length()), 16))
+                .sorted(Comparator.comparingLong((String name) -> Long.parseLong(name.substring(prefix.length()), 16))
                         .reversed())
                 .toList();
     }

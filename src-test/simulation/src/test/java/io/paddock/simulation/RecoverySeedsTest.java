@@ -286,8 +286,9 @@ class RecoverySeedsTest {
         SimPeer newest = peers.stream()
                 .filter(peer -> disaster.isRecovered(peer) && !peer.isBlank())
                 // A leader records a second list before its epoch, and its log then asks for the voters of both.
-                .max(Comparator.comparing(SimPeer::currentEpochOnDisk)
-                        .thenComparing(peer -> peer.storage().recordedLists().size()))
+                .max(Comparator.comparingLong(SimPeer::currentEpochOnDisk)
+                        .thenComparingLong(
+                                peer -> peer.storage().recordedLists().size()))
                 .orElseThrow();
         List<Ensemble> recorded = newest.storage().hasEndedRecovery()
                 ? List.of(newest.ensemble())

@@ -155,6 +155,7 @@ final class Rollout {
     }
 
     /** Returns a minimal quorum of servers that have this list and their data, or no servers. */
+    @SuppressWarnings("MixedMutabilityReturnType") // Callers only read the result.
     private List<SimPeer> quorumOf(Ensemble list) {
         List<SimPeer> chosen = new ArrayList<>(servers);
         chosen.removeIf(server -> server.isBlank() || !has(server, list));

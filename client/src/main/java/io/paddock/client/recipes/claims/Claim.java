@@ -117,6 +117,7 @@ public abstract class Claim {
     }
 
     /** Stops waiting for the lock, or releases it. The future completes when the znodes are gone. */
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     public final CompletableFuture<Void> leave() {
         CompletableFuture<Void> attempt = new RecipeFuture<>(client);
         CompletableFuture<Void> current =

@@ -75,8 +75,9 @@ class EverydayCallsTest extends ClientSuite {
     @Test
     void concurrentWritersLoseNoUpdate() throws Exception {
         NewNode node = NewNode.persistent(base + "/n").data("").withParents();
-        CompletableFuture.allOf(zk.async().createOrSet(node), zk.async().createOrSet(node))
-                .get();
+        var first = zk.async().createOrSet(node);
+        var second = zk.async().createOrSet(node);
+        CompletableFuture.allOf(first, second).get();
         assertThat(zk.getData(node.path()).version()).isEqualTo(1);
         List<CompletableFuture<NodeData>> updates = IntStream.range(0, 5)
                 .mapToObj(i -> zk.async().update(node.path(), old -> bytes(old.text() + "é")))

@@ -146,6 +146,7 @@ public final class ClientRequests {
     }
 
     /** Handles a client that reconnects with the correct password. The response is a {@link SessionOpened}. */
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     public void onResumeSession(ClientConnection connection, long id, int timeoutMs) {
         if (!hold.isActive() && locals.tryResume(id, timeoutMs, connection)) {
             attachments.attach(id, connection, timeoutMs);

@@ -215,6 +215,7 @@ final class RoleMachine {
     }
 
     /** A zxid rollover changes the epoch, and a reconfig changes the members, without a new role. */
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     private void whileServing() {
         // Only applying the leader's transactions compares their digests with this server's tree.
         if (sharedIn != role && !history.hasUnapplied()) {
@@ -291,6 +292,7 @@ final class RoleMachine {
         become(new Looking(reason, true));
     }
 
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     void become(EnsembleRole next) {
         if (next == role) {
             return;

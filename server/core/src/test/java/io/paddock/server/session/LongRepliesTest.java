@@ -24,6 +24,7 @@ class LongRepliesTest {
     private final ShardBench bench = new ShardBench(new ShardSettings().listener(heard));
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     void alternatingClientsShareOneArray() {
         Client first = reader("/a", 900_000);
         Client second = reader("/b", 900_000);

@@ -36,11 +36,11 @@ class SlabsTest {
     void aQueueThatHasShrunkMovesBackToTheFirstChunks() {
         List<Integer> queue = allocate(10 * CHUNK);
         while (queue.size() > 100) {
-            free(queue.remove(0));
+            free(queue.removeFirst());
         }
         for (int i = 0; i < 100; i++) {
             queue.addAll(allocate(1));
-            free(queue.remove(0));
+            free(queue.removeFirst());
         }
         assertThat(queue).allMatch(n -> n < CHUNK);
         assertThat(slabs.capacity()).isEqualTo(2 * CHUNK);

@@ -69,7 +69,7 @@ public final class MaintenanceCommands {
             while (first == JsonToken.START_OBJECT && json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 json.nextToken();
-                parameters.computeIfAbsent(name, unused -> new ArrayList<>()).add(json.getString());
+                parameters.computeIfAbsent(name, _ -> new ArrayList<>()).add(json.getString());
                 json.skipChildren();
             }
             if (first != JsonToken.START_OBJECT || json.nextToken() != null) {

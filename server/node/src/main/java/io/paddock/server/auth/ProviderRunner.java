@@ -148,7 +148,7 @@ final class ProviderRunner {
                 })
                 .exceptionally(unprintable ->
                         Decision.refused(identities)); // Logging the provider's exception can itself throw.
-        var unused = result.orTimeout(timeoutMs, MILLISECONDS);
+        var _ = result.orTimeout(timeoutMs, MILLISECONDS);
         threads.execute(call);
         return decision;
     }

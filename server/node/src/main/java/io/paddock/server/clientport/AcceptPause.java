@@ -31,7 +31,7 @@ final class AcceptPause extends ChannelInboundHandlerAdapter {
         ChannelConfig config = context.channel().config();
         if (config.isAutoRead()) {
             config.setAutoRead(false);
-            var unused = context.executor().schedule(() -> config.setAutoRead(true), PAUSE_MS, TimeUnit.MILLISECONDS);
+            var _ = context.executor().schedule(() -> config.setAutoRead(true), PAUSE_MS, TimeUnit.MILLISECONDS);
         }
     }
 }

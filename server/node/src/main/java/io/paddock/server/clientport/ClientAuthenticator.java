@@ -143,7 +143,7 @@ final class ClientAuthenticator {
         if (!providers.has(scheme)) {
             return false;
         }
-        var unused = providers
+        var _ = providers
                 .authenticate(scheme, credentials, client.getAddress(), certificates.get(), identities)
                 .thenAccept(decision -> loop.execute(() -> loop.guarded(serving -> {
                     onResult.accept(new Authenticator.Verdict(

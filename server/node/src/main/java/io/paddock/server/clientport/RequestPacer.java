@@ -100,7 +100,7 @@ final class RequestPacer {
                 loop.run(resume);
             }
         };
-        var unused = channel.eventLoop().schedule(onWaitOver, nanos, TimeUnit.NANOSECONDS);
+        var _ = channel.eventLoop().schedule(onWaitOver, nanos, TimeUnit.NANOSECONDS);
     }
 
     void onFrameDelivered() {

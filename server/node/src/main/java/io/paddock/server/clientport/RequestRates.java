@@ -67,7 +67,7 @@ public final class RequestRates {
      * backlog would otherwise grow without limit.
      */
     private long reserve(AuthId identity, long slotNanos, long now, long waitNanosMax) {
-        long until = reservedUntil.compute(identity, (unused, before) -> {
+        long until = reservedUntil.compute(identity, (_, before) -> {
             long aheadNanos = before == null ? -BURST_NANOS : Math.max(before - now, -BURST_NANOS);
             return now + aheadNanos + (aheadNanos > waitNanosMax ? 0 : slotNanos);
         });

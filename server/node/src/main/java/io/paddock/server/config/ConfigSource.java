@@ -106,6 +106,6 @@ public final class ConfigSource {
     public void export(Key key, ConfigSource later) {
         Stream.concat(Stream.of(key.name()), key.aliases().stream())
                 .map(name -> Key.PREFIX + name)
-                .forEach(name -> exported.compute(name, (unused, old) -> later.exported.get(name)));
+                .forEach(name -> exported.compute(name, (_, old) -> later.exported.get(name)));
     }
 }

@@ -29,7 +29,7 @@ public final class Tuning {
      */
     public Tuning reloaded(ServerConfig read) {
         Tuning next = new Tuning(config);
-        next.configured.replaceAll((setting, unused) -> setting.configured(read));
+        next.configured.replaceAll((setting, _) -> setting.configured(read));
         for (Tunable bound : List.of(Tunable.SESSION_TIMEOUT_MIN, Tunable.SESSION_TIMEOUT_MAX)) {
             if (Integer.parseInt(read.source().text(bound.key().name())) == -1) {
                 next.configured.put(bound, meaningOfMinusOne(bound));

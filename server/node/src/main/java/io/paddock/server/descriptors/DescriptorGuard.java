@@ -32,7 +32,7 @@ public final class DescriptorGuard extends ChannelInboundHandlerAdapter {
         Channel accepted = (Channel) message;
         DescriptorBudget budget = DescriptorBudget.PROCESS;
         if (budget.tryAcquire(use)) {
-            var unused = accepted.closeFuture().addListener(closed -> budget.release());
+            var _ = accepted.closeFuture().addListener(closed -> budget.release());
             context.fireChannelRead(accepted);
         } else {
             accepted.unsafe().closeForcibly(); // close() needs an event loop, which is not assigned yet.

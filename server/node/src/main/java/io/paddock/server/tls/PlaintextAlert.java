@@ -26,7 +26,7 @@ public final class PlaintextAlert extends ChannelInboundHandlerAdapter {
         // A hello in the format of SSL 2 begins with the high bit set.
         byte type = first.getByte(first.readerIndex());
         if (type >= 0 && type != TlsDetector.HANDSHAKE) {
-            var unused = ctx.writeAndFlush(Unpooled.wrappedBuffer(UNEXPECTED_MESSAGE));
+            var _ = ctx.writeAndFlush(Unpooled.wrappedBuffer(UNEXPECTED_MESSAGE));
         }
         ctx.pipeline().remove(this);
         ctx.fireChannelRead(message);

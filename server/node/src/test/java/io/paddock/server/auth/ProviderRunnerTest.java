@@ -39,7 +39,7 @@ class ProviderRunnerTest {
         int calls = ProviderRunner.THREADS + 3;
         try {
             for (int i = 1; i <= calls; i++) {
-                var unused = runner.authenticate(new byte[i], InetAddress.getLoopbackAddress(), List.of(), List.of());
+                var _ = runner.authenticate(new byte[i], InetAddress.getLoopbackAddress(), List.of(), List.of());
             }
             for (int i = 0; i < ProviderRunner.THREADS; i++) {
                 started.take();

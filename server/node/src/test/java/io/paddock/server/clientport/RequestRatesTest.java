@@ -90,7 +90,7 @@ class RequestRatesTest {
         EmbeddedChannel client = port.connected();
         send(client, new Delete(Path.of("/missing"), -1), 5);
         send(client, new CloseSession(), 1);
-        var unused = client.close();
+        var _ = client.close();
         port.settle();
         assertThat(port.tree.sessions()).isEmpty();
     }

@@ -61,7 +61,7 @@ class SocketMemoryTest {
         assertThat(port.shard.connections()).hasSizeLessThan(100);
         assertThat(local).map(EmbeddedChannel::isOpen).containsExactly(true, true, true, true, false);
 
-        var unused = local.get(0).close();
+        var _ = local.get(0).close();
         assertThat(connect("::1").isOpen()).isTrue();
     }
 

@@ -235,8 +235,8 @@ public final class MemberSearch {
                 .filter(reply -> reply.ensemble() != null)
                 .sorted(Comparator.comparing((Reply reply) -> reply.member().isServing())
                         .thenComparing(MemberSearch::isMembershipFromLeader)
-                        .thenComparing(reply -> reply.member().peer().recoveredEpoch())
-                        .thenComparing(reply -> reply.ensemble().version())
+                        .thenComparingLong(reply -> reply.member().peer().recoveredEpoch())
+                        .thenComparingLong(reply -> reply.ensemble().version())
                         .reversed())
                 .map(Reply::ensemble)
                 .toList();

@@ -105,6 +105,7 @@ public final class RecipeLoad {
             } while (frames.holdsMore());
         }
 
+        @SuppressWarnings("ReferenceEquality") // It must be the same object.
         private void say(byte[] next) throws IOException {
             if (next == RecipeClient.DONE) {
                 long now = System.nanoTime();

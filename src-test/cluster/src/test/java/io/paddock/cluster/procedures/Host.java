@@ -38,7 +38,7 @@ final class Host {
         this.directory = directory;
         this.product = product;
         this.id = number;
-        this.ports = PORTS.computeIfAbsent(number, unused -> FreePorts.some(3));
+        this.ports = PORTS.computeIfAbsent(number, _ -> FreePorts.some(3));
     }
 
     Path dataDir() {

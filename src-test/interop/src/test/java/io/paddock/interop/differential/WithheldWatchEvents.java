@@ -17,7 +17,7 @@ final class WithheldWatchEvents {
     private int loggingIn = NOBODY;
 
     void withheld(int slot, String event) {
-        bySlot.computeIfAbsent(slot, unused -> new ArrayList<>()).add(event);
+        bySlot.computeIfAbsent(slot, _ -> new ArrayList<>()).add(event);
     }
 
     void newConnection(int slot) {

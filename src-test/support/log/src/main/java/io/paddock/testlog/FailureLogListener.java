@@ -107,7 +107,7 @@ public final class FailureLogListener implements TestExecutionListener {
             FileOutputStream unbuffered = new FileOutputStream(file.toFile());
             reader = new RandomAccessFile(file.toFile(), "r");
             log = new PrintStream(unbuffered, true, UTF_8) {
-                /** Later tests still need the stream if a test closes {@code System.out}. */
+                // Later tests still need the stream if a test closes System.out.
                 @Override
                 public void close() {}
             };

@@ -97,6 +97,7 @@ public final class RefusedChange {
     }
 
     /** Returns the quorum and election addresses of a server line, or an empty list if any address is malformed. */
+    @SuppressWarnings("MixedMutabilityReturnType") // Callers only read the result.
     private static List<String> addresses(String line) {
         List<String> all = new ArrayList<>();
         for (String each : line.split(";", -1)[0].split("\\|", -1)) {

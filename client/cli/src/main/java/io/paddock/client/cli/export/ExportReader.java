@@ -107,7 +107,7 @@ public final class ExportReader implements AutoCloseable {
             problem = "invalid JSON: "
                     + syntax.getOriginalMessage()
                             .replaceFirst(
-                                    "( \\((for|start marker) [^(]*\\[Source|: enable `| \\(not recognized as one).*",
+                                    "( \\((for|start marker) [^(]*\\[Source|: enable `|: [^:]* require enabling `| \\((not recognized|consider enabling)).*",
                                     "");
         }
         int line = e instanceof JsonFields.Misspelling misspelling ? misspelling.line : Math.max(1, lines.number());

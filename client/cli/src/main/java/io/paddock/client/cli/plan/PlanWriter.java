@@ -380,6 +380,7 @@ final class PlanWriter {
     }
 
     /** Returns the entries that were written. In a large plan, a refused write does not hold back the rest of its batch. */
+    @SuppressWarnings("MixedMutabilityReturnType") // Callers only read the result.
     private List<Entry> transact(List<Entry> entries) throws InterruptedException {
         if (entries.isEmpty()) {
             return entries;

@@ -236,7 +236,7 @@ class CuratorMixTest {
 
     private static CompletableFuture<Void> reconnected(CuratorFramework client) {
         CompletableFuture<Void> reconnected = new CompletableFuture<>();
-        client.getConnectionStateListenable().addListener((unused, state) -> {
+        client.getConnectionStateListenable().addListener((_, state) -> {
             if (state == ConnectionState.RECONNECTED) {
                 reconnected.complete(null);
             }

@@ -50,7 +50,7 @@ class HandOverRequestsTest {
         AtomicInteger requests = new AtomicInteger();
         try (Client observer = Client.open(server.connectString());
                 Client counted = Client.builder(server.connectString())
-                        .requestListener((operation, unused) -> {
+                        .requestListener((operation, _) -> {
                             if (operation != OpCode.SYNC) {
                                 requests.incrementAndGet();
                             }

@@ -130,7 +130,7 @@ class RandomRecipesTest extends ClientSuite {
             outageEnds[index] = System.nanoTime() + 2 * SHORT_SESSION.toNanos();
         } else if (fault < 42) {
             Thread injector = Thread.currentThread();
-            var unused = client.sync("/").thenRun(() -> {
+            var _ = client.sync("/").thenRun(() -> {
                 if (!Thread.currentThread().equals(injector)) {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20L * amount));
                 }

@@ -212,7 +212,7 @@ class RecipePromisesTest extends ClientSuite {
                 () -> new Barrier(client, path + "/down").await(SOON))) {
             CompletableFuture<Void> returned = new CompletableFuture<>();
             CompletableFuture<Void> blocked = new CompletableFuture<>();
-            var unused = inCallback(client, () -> {
+            var _ = inCallback(client, () -> {
                 blocked.complete(null);
                 return returned.join();
             });
@@ -251,7 +251,7 @@ class RecipePromisesTest extends ClientSuite {
         CompletableFuture<Boolean> doneByCallback = new CompletableFuture<>();
         Thread waiter = startWaiting(grant);
         // The latest stage runs first, so the waiter is still asleep.
-        var unused = grant.thenRun(() -> doneByCallback.complete(client.isCallbackThread()));
+        var _ = grant.thenRun(() -> doneByCallback.complete(client.isCallbackThread()));
         held.close();
         assertThat(get(doneByCallback)).isTrue();
         waiter.join();
@@ -294,7 +294,7 @@ class RecipePromisesTest extends ClientSuite {
         Client holder = opened(Client.builder(proxy.connectString()));
         Lock.Held old = new Lock(holder, path).acquire();
         proxy.swallow();
-        var unused = holder.closeAsync();
+        var _ = holder.closeAsync();
         assertThat(old.isHeld()).as("the server may have executed the close").isFalse();
     }
 
@@ -348,7 +348,7 @@ class RecipePromisesTest extends ClientSuite {
         CountDownLatch busy = new CountDownLatch(1); // Unlike a future, a latch does not make the pool grow.
         try {
             for (int i = 0; i < 2 * ForkJoinPool.getCommonPoolParallelism(); i++) {
-                var unused = ForkJoinPool.commonPool().submit(() -> busy.await(2, TimeUnit.MINUTES));
+                var _ = ForkJoinPool.commonPool().submit(() -> busy.await(2, TimeUnit.MINUTES));
             }
             endSession(client);
             first.close();
@@ -592,7 +592,7 @@ class RecipePromisesTest extends ClientSuite {
 
     private void blockCallbacks(Client client) throws Exception {
         CompletableFuture<Void> blocked = new CompletableFuture<>();
-        var unused = inCallback(client, () -> {
+        var _ = inCallback(client, () -> {
             blocked.complete(null);
             return released.join();
         });

@@ -191,7 +191,7 @@ class RecipeScaleTest {
     }
 
     private static void assertGrowth(String recipe, double workFactorMax, IntFunction<Cost> costWith) {
-        Cost unused = costWith.apply(21); // Loads the classes, which allocates too.
+        Cost _ = costWith.apply(21); // Loads the classes, which allocates too.
         Cost small = costWith.apply(20);
         Cost large = costWith.apply(200);
         System.out.printf(

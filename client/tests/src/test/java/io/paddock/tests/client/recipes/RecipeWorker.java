@@ -189,7 +189,7 @@ final class RecipeWorker {
             return false;
         }
         try (Lock.Held held = acquired.get()) {
-            var unused = held.lost().thenRun(this::misbehave);
+            var _ = held.lost().thenRun(this::misbehave);
             work(held::isHeld, share, resources);
         }
         return true;
@@ -197,7 +197,7 @@ final class RecipeWorker {
 
     private Lock.Held acquireAsync(Lock lock) throws Exception {
         CompletableFuture<Lock.Held> grant = lock.acquireAsync();
-        var unused = grant.thenAccept(held -> {
+        var _ = grant.thenAccept(held -> {
             if (client.isCallbackThread()) {
                 client.session().ifPresent(session -> ledger.onDelivered(held.token(), session.id()));
             }

@@ -128,6 +128,7 @@ public final class PendingRequest implements WriteRequest.Origin {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     private WriteRequest withPlainCreates() {
         ClientRequest body = PlainCreates.of(request.body());
         return body == request.body()

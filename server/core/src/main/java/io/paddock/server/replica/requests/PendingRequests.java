@@ -93,6 +93,7 @@ public final class PendingRequests {
         submit(new PendingRequest(submitted++, request, null, attachments.of(request.sessionId())));
     }
 
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     private void submit(PendingRequest request) {
         if (serving == null) {
             unsent.add(request);

@@ -205,6 +205,7 @@ public final class RequestQueue {
     }
 
     /** Puts the first waiting request, a write, in flight. Returns the deferred reads that must be served before the write is applied. */
+    @SuppressWarnings("MixedMutabilityReturnType") // Callers only read the result.
     public List<DeferredRead> submitFirstWaiting() {
         Request write = takeFirstWaiting();
         inFlight.add(write);

@@ -20,6 +20,7 @@ public final class ActivityFields {
      *
      * @param parameters the query parameters; {@code by} names the measure by which clients and paths are ranked
      */
+    @SuppressWarnings("MixedMutabilityReturnType") // Callers only read the result.
     public static Map<String, Object> of(ActivityView view, Map<String, List<String>> parameters) {
         String by = parameters.getOrDefault("by", List.of("requests")).get(0);
         Measure measure = measure(by);

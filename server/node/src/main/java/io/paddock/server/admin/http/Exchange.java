@@ -161,6 +161,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
         if (event == RequestDeadline.TOO_SLOW) {
             closing = true;

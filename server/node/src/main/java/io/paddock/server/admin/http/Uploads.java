@@ -80,7 +80,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
         state = State.AUTHENTICATING;
         pendingMessages.add(request);
         context.channel().config().setAutoRead(false);
-        var unused = sender.thenAcceptAsync(authenticated -> resume(context, authenticated), context.executor());
+        var _ = sender.thenAcceptAsync(authenticated -> resume(context, authenticated), context.executor());
     }
 
     private void resume(ChannelHandlerContext context, Sender sender) {
@@ -188,6 +188,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event == RequestDeadline.TOO_SLOW && (state == State.RECEIVING || state == State.AUTHENTICATING)) {
             restore.failed(name, "");

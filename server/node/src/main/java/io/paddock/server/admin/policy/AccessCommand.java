@@ -37,6 +37,7 @@ public final class AccessCommand {
     private AccessCommand() {}
 
     /** The view is null if the server has no policy. */
+    @SuppressWarnings("MixedMutabilityReturnType") // Callers only read the result.
     public static Map<String, Object> run(PolicyView view, Map<String, List<String>> parameters) {
         if (view == null) {
             return Map.of("mode", "none");

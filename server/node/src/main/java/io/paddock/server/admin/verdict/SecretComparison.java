@@ -42,6 +42,7 @@ public record SecretComparison(List<? extends SurveyedServer> members) {
     }
 
     /** Returns the facts that an operator needs before the next step of a rotation. */
+    @SuppressWarnings("MixedMutabilityReturnType") // Callers only read the result.
     public List<String> remarks() {
         if (members.stream().allMatch(member -> secret(member) == null)) {
             return List.of();

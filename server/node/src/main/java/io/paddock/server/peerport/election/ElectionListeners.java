@@ -217,8 +217,7 @@ final class ElectionListeners {
 
     private void bindLater(Endpoint endpoint, List<Channel> socketList) {
         if (isWanted(socketList)) {
-            var unused =
-                    sockets.loop().schedule(() -> bindAgain(endpoint, socketList), RETRY_MS, TimeUnit.MILLISECONDS);
+            var _ = sockets.loop().schedule(() -> bindAgain(endpoint, socketList), RETRY_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -262,7 +261,7 @@ final class ElectionListeners {
 
     private static void closeAll(List<Channel> channels) {
         for (Channel channel : channels) {
-            var unused = channel.close();
+            var _ = channel.close();
         }
     }
 }

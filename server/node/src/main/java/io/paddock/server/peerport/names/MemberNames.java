@@ -126,7 +126,7 @@ public final class MemberNames {
         try {
             helpers.execute(() -> resolve(name));
             if (name.last != null) {
-                var unused = loop.schedule(() -> onLate(name, lookUp), DNS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+                var _ = loop.schedule(() -> onLate(name, lookUp), DNS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException closed) {
             onLoop(() -> complete(name, null, "this server is shutting down"));

@@ -154,7 +154,7 @@ public final class ClientService {
 
     private void closeIfOutsideNetworks(Channel accepted) {
         if (!policy.admits((InetSocketAddress) accepted.remoteAddress())) {
-            var unused = accepted.close();
+            var _ = accepted.close();
         }
     }
 

@@ -39,7 +39,7 @@ record ConfigReload(ServerParts server, MemberView member, LogReload logs) {
             Tuning wanted = tuningOf(next);
             LogReload.Plan levels = logs.plan(server.config().audit().enabled());
 
-            Tuning before = dryRun ? server.clients().tuning() : server.retune(unused -> wanted);
+            Tuning before = dryRun ? server.clients().tuning() : server.retune(_ -> wanted);
             ReloadReport report = new ReloadReport(
                     concat(
                             changes(before, wanted, next.source()),

@@ -175,7 +175,7 @@ public final class ServerMaintenance implements Maintenance {
 
         @Override
         public void closeConnections(String reason, int percent, long windowMs) {
-            var unused = clients.closeGradually(reason, percent, windowMs)
+            var _ = clients.closeGradually(reason, percent, windowMs)
                     .thenAccept(closed -> results.add(() -> {
                         LOG.info("Closed {} client connections ({})", closed, reason);
                         task.onClosed(closed);

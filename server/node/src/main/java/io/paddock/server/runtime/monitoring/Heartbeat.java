@@ -31,7 +31,7 @@ final class Heartbeat {
     }
 
     void start() {
-        var unused = timer.scheduleWithFixedDelay(this::sendPing, 1, 1, SECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::sendPing, 1, 1, SECONDS);
     }
 
     void stop() {

@@ -93,7 +93,7 @@ public final class ServerPolicy implements AutoCloseable {
                 onFailure.accept(e);
             }
         };
-        var unused = reloads.scheduleWithFixedDelay(refresh, 1, 1, TimeUnit.SECONDS);
+        var _ = reloads.scheduleWithFixedDelay(refresh, 1, 1, TimeUnit.SECONDS);
     }
 
     private Policy policy() {

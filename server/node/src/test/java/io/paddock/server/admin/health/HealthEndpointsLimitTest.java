@@ -60,7 +60,7 @@ class HealthEndpointsLimitTest {
 
     private static int status(CompletableFuture<AdminHttpResponse> scrape) {
         EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
-        var unused = scrape.join().send(channel.pipeline().firstContext(), true, true);
+        var _ = scrape.join().send(channel.pipeline().firstContext(), true, true);
         return channel.<HttpResponse>readOutbound().status().code();
     }
 }

@@ -122,7 +122,7 @@ class ReplicaThreadTest {
         start();
         assertThatThrownBy(rig.replicaThread::driver).hasMessageStartingWith("owned by paddock-replica, called from");
         assertThatThrownBy(rig.replicaThread::replica).isInstanceOf(AssertionError.class);
-        assertThat(rig.replicaThread.ask(unused -> rig.replicaThread.replica()).get())
+        assertThat(rig.replicaThread.ask(_ -> rig.replicaThread.replica()).get())
                 .isSameAs(rig.replica);
         rig.stop();
     }

@@ -70,6 +70,7 @@ final class SnapshotNodes {
         return in.peekInt32(0) != 1 || in.buffer()[in.position() + Integer.BYTES] != '/';
     }
 
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     private void passNext() throws IOException {
         int pathLength = in.peekInt32(0);
         if (pathLength < 0 || pathLength > LENGTH_MAX) {

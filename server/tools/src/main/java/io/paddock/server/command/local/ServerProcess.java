@@ -5,6 +5,7 @@ import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.remote.LocalConfig;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -184,7 +185,7 @@ public record ServerProcess(LocalConfig config, Path defaultData, String chosenP
     /** Returns an empty string if the file cannot be read. */
     static String text(Path file) {
         try {
-            return new String(Files.readAllBytes(file), System.getProperty("native.encoding"));
+            return new String(Files.readAllBytes(file), Charset.forName(System.getProperty("native.encoding")));
         } catch (IOException e) {
             return "";
         }

@@ -21,7 +21,7 @@ final class Abort {
     }
 
     void on(CompletableFuture<?> event, String message) {
-        var unused = event.thenRun(() -> now(message));
+        var _ = event.thenRun(() -> now(message));
     }
 
     void after(long seconds, String message) {

@@ -154,7 +154,8 @@ record JoinAction(StoppedMember local, ServerOptions servers, RecoverOutput out,
         return candidates.stream()
                 .filter(member -> recoveryOf(member).isSame(recovery))
                 .max(Comparator.comparing((Member member) -> member.report().mode() == Mode.LEADER)
-                        .thenComparing(member -> member.peer().history().end().zxid()))
+                        .thenComparingLong(
+                                member -> member.peer().history().end().zxid()))
                 .orElseThrow();
     }
 

@@ -75,7 +75,7 @@ final class MembershipCheck {
             String value = valueOf.apply(server);
             if (value != null) {
                 serversByValue
-                        .computeIfAbsent(value, unused -> new ArrayList<>())
+                        .computeIfAbsent(value, _ -> new ArrayList<>())
                         .add(server.address().toString());
             }
         }

@@ -153,7 +153,7 @@ class ImportCasesTest {
             "The import is incomplete: some sequence counters or versions stay too low";
     private static final List<String> INCOMPLETE_CASES = List.of("gap", "no-admin", "far-name");
 
-    private record Case(String name, String says, String leaves, String content) {
+    record Case(String name, String says, String leaves, String content) {
         String top() {
             return "/" + name;
         }

@@ -66,11 +66,10 @@ class MemberQueriesTest {
         started(FakeMember.paddock(ensemble.clientPort(4), facts.formatted("http", ensemble.adminPort(4))));
         started(FakeMember.paddock(ensemble.clientPort(5), facts.formatted("https", ensemble.adminPort(5))));
         zooKeeper = started(FakeMember.zooKeeper(ensemble.clientPort(6)));
-        String redirect = "HTTP/1.1 302 Found\r\nLocation: http://127.0.0.1:%d/\r\nContent-Length: 0\r\n\r\n";
+        String redirect = "HTTP/1.1 302 Found\r\nLocation: http://127.0.0.1:%d/\r\nContent-Length: 0\r\n\r\n"
+                .formatted(ensemble.clientPort(6));
         plain = started(new FakeMember(
-                ServerSocketFactory.getDefault(),
-                ensemble.adminPort(4),
-                Map.of(FakeMember.GET, redirect.formatted(ensemble.clientPort(6)))));
+                ServerSocketFactory.getDefault(), ensemble.adminPort(4), Map.of(FakeMember.GET, redirect)));
         SSLContext other = TestAuthority.context(foreign, trusted);
         impostor = started(new FakeMember(other.getServerSocketFactory(), ensemble.adminPort(5), Map.of()));
         http = HttpClient.newBuilder()

@@ -53,6 +53,7 @@ class PeerVerificationTest {
         show(side, authority.issue(certificate));
     }
 
+    @SuppressWarnings("ReferenceEquality") // It must be the same object.
     private void show(Map<String, String> side, X509Bundle certificate) throws Exception {
         Path store = authority.keyStore((side == server ? "server" : "client") + ".pem", certificate);
         side.put("ssl.keyStore.location", store.toString());

@@ -159,7 +159,7 @@ class ResumptionTest {
                         @Override
                         protected void initChannel(SocketChannel channel) {
                             channel.pipeline().addLast(tls.serverHandler(channel.remoteAddress()));
-                            var unused = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
+                            var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
                         }
                     })
                     .bind(InetAddress.getLoopbackAddress(), 0)

@@ -16,26 +16,24 @@ import java.util.stream.Collectors;
  */
 final class FastJavaHome {
 
-    private static final String LAUNCHER = """
-            #!/bin/sh
-            case "$*" in
-              *-XX:ArchiveClassesAtExit=* | *-XX:SharedArchiveFile=*) exec %1$s "$@" ;;
-              *" io.paddock.client."*) exec %1$s %2$s %3$s "$@" ;;
-              *) exec %1$s %2$s %4$s "$@" ;;
-            esac
-            """;
-
     private FastJavaHome() {}
 
     static Path create(Path home) throws IOException {
         Path jdk = Path.of(System.getProperty("java.home"));
         linkAllBut("bin", jdk, home);
         linkAllBut("java", jdk.resolve("bin"), home.resolve("bin"));
-        String launcher = LAUNCHER.formatted(
-                quote(List.of(jdk.resolve("bin/java").toString())),
-                ClassArchives.COMPILE_LESS,
-                quote(ClassArchives.ofShell()),
-                quote(ClassArchives.ofServer(Installation.paddock())));
+        String launcher = """
+                #!/bin/sh
+                case "$*" in
+                  *-XX:ArchiveClassesAtExit=* | *-XX:SharedArchiveFile=*) exec %1$s "$@" ;;
+                  *" io.paddock.client."*) exec %1$s %2$s %3$s "$@" ;;
+                  *) exec %1$s %2$s %4$s "$@" ;;
+                esac
+                """.formatted(
+                        quote(List.of(jdk.resolve("bin/java").toString())),
+                        ClassArchives.COMPILE_LESS,
+                        quote(ClassArchives.ofShell()),
+                        quote(ClassArchives.ofServer(Installation.paddock())));
         Path java = Files.writeString(home.resolve("bin/java"), launcher);
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
         return home;
