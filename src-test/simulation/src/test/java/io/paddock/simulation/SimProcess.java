@@ -54,6 +54,7 @@ import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.peer.MissingTxnRange;
 import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -117,6 +118,7 @@ final class SimProcess implements PeerWorld {
 
     /** What the last leader asked it to promise. */
     private long offeredEpoch;
+    private boolean isOfferOfZooKeeper;
     /** The epoch in which its present leadership began. */
     private long firstEpoch;
 
@@ -406,11 +408,14 @@ final class SimProcess implements PeerWorld {
         }
         if (packet.type() == PacketType.LEADER_INFO) {
             offeredEpoch = Zxid.epoch(packet.zxid());
+            isOfferOfZooKeeper = !LeaderInfo.read(packet.data()).ours();
         } else if (packet.type() == PacketType.LEADER_ACK) {
             leaderAcked = packet.zxid();
         } else if (packet.type() == PacketType.TRUNC
                 && !closed.contains(link)
                 && replica.tree().lastZxid() > packet.zxid()
+                // This check is about our leader's choice. ZooKeeper does truncate its own epoch, and the learner must refuse.
+                && !(isOfferOfZooKeeper && Zxid.epoch(history.durable()) == offeredEpoch)
                 && !world.zabOptions().truncateOrphans()) {
             throw new Broken("S4", peer + " is to cut what its tree shows, which not every server can");
         }
