@@ -148,6 +148,12 @@ is_java_too_old() {
   [[ $java_version =~ ^\"([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -lt 25 ]
 }
 
+refuse_old_java() {
+  is_java_too_old || return 0
+  echo "Error: Paddock needs Java 25 or newer, and $JAVA is older. Set JAVA_HOME to a newer one." >&2
+  exit 1
+}
+
 # Netty loads a native library, of which Java would warn. A much older Java would refuse this flag instead of the class files' version.
 native_access=--enable-native-access=ALL-UNNAMED
 ! is_java_too_old || native_access=
@@ -428,10 +434,7 @@ run_java() {
   case " $own $shared $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
     *-XX:+Use*GC* | *AggressiveHeap* | *" @"* | *OptionsFile=* | *-XX:Flags=*) java_collector= ;;
   esac
-  if is_java_too_old; then
-    echo "Error: Paddock needs Java 25 or newer, and $JAVA is older. Set JAVA_HOME to a newer one." >&2
-    exit 1
-  fi
+  refuse_old_java
   # Java cannot tell which of its streams are terminals.
   for stream in 0 1 2; do [ ! -t "$stream" ] || terminals+=$stream; done
   set -f

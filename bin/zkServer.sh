@@ -468,6 +468,7 @@ case $action in
     start
     ;;
   start-foreground)
+    refuse_old_java
     say_where_data_is
     offer_folders
     make_class_archive_later

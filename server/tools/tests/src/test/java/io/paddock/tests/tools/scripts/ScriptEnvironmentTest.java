@@ -77,7 +77,7 @@ class ScriptEnvironmentTest extends WithOneServer {
     }
 
     @Test
-    void theShellAndTheToolsNameAJavaThatIsTooOld() throws IOException {
+    void theScriptsNameAJavaThatIsTooOld() throws IOException {
         Path jdk = paddock.base().resolve("old jdk");
         Path java = Files.createDirectories(jdk.resolve("bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\nexit 99\n");
@@ -92,6 +92,10 @@ class ScriptEnvironmentTest extends WithOneServer {
                     .as(script)
                     .isEqualTo(new Outcome(1, "", error));
         }
+        Map<String, String> old = Map.of("JAVA_HOME", jdk.toString());
+        assertThat(paddock.zkServer(old, "start-foreground", server.file().toString())
+                        .err())
+                .endsWith(error);
     }
 
     @Test
