@@ -106,6 +106,24 @@ class FullDiskScenarioTest {
         return writer;
     }
 
+    /** The voters would wait for server 1 as their leader, and no server would serve meanwhile. */
+    @Test
+    void aFullLeaderPassesOverAnOlderFollowerThatHasJustJoined() {
+        stage = Stage.of(Members.majority(3, 0), 0, Variant.USUAL, ServerOptions.SHIPPED.zab());
+        stage.peer(1).closesConnections(1);
+        SteadyWriter writer = startWritingAt(3);
+        stage.peer(1).kill("so that the next leader binds the voters");
+        assertThat(transfer(2).successor()).isEqualTo(2);
+        stage.boot(1);
+        stage.await("server 1 serves", stage.peer(1)::serves);
+        assertThat(transfer(1).failure()).contains("runs an older release");
+
+        stage.peer(2).space().setDisk(NO_GROWTH);
+        stage.pass(500);
+        assertThat(stage.peer(3).leads()).isTrue();
+        writer.finishAfter(WRITING_MS);
+    }
+
     @Test
     void aRestartedVoterJoinsAnEstablishedOlderLeaderBeforeItRefusesAWrite() {
         SteadyWriter writer = electOlderLeaderBesideAFullDisk();

@@ -107,7 +107,7 @@ final class ServerSpace {
     }
 
     /**
-     * Returns a packet as this server would send it while its tree ends at that zxid. ZooKeeper truncates a learner that is ahead of its
+     * Returns a packet as this server would send it to a voter while its tree ends at that zxid. ZooKeeper truncates a learner that is ahead of its
      * tree. The packets that follow still fit the DIFF, because a correct learner disconnects.
      */
     QuorumPacket filterSent(QuorumPacket packet, long treeEnd) {

@@ -118,7 +118,9 @@ final class SimProcess implements PeerWorld {
 
     /** What the last leader asked it to promise. */
     private long offeredEpoch;
+
     private boolean isOfferOfZooKeeper;
+    private final Set<Long> observerLinks = new HashSet<>();
     /** The epoch in which its present leadership began. */
     private long firstEpoch;
 
@@ -409,12 +411,15 @@ final class SimProcess implements PeerWorld {
         if (packet.type() == PacketType.LEADER_INFO) {
             offeredEpoch = Zxid.epoch(packet.zxid());
             isOfferOfZooKeeper = !LeaderInfo.read(packet.data()).ours();
+        } else if (packet.type() == PacketType.OBSERVER_INFO) {
+            observerLinks.add(link);
         } else if (packet.type() == PacketType.LEADER_ACK) {
             leaderAcked = packet.zxid();
         } else if (packet.type() == PacketType.TRUNC
                 && !closed.contains(link)
                 && replica.tree().lastZxid() > packet.zxid()
-                // This check is about our leader's choice. ZooKeeper does truncate its own epoch, and the learner must refuse.
+                // This check is about our leader's choice. ZooKeeper does truncate its own epoch, and the learner must
+                // refuse.
                 && !(isOfferOfZooKeeper && Zxid.epoch(history.durable()) == offeredEpoch)
                 && !world.zabOptions().truncateOrphans()) {
             throw new Broken("S4", peer + " is to cut what its tree shows, which not every server can");
@@ -537,7 +542,10 @@ final class SimProcess implements PeerWorld {
         } else if (packet.type() == PacketType.FOLLOWER_INFO) {
             world.witness().promises(peer, Zxid.epoch(packet.zxid()), "FOLLOWERINFO");
         }
-        world.network().send(sid, link, peer.space().filterSent(packet, history.committed()), null);
+        QuorumPacket sent = observerLinks.contains(link)
+                ? peer.space().filter(packet)
+                : peer.space().filterSent(packet, history.committed());
+        world.network().send(sid, link, sent, null);
     }
 
     @Override

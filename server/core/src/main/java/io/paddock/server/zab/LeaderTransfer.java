@@ -2,6 +2,7 @@ package io.paddock.server.zab;
 
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.LeaderGrace;
 import io.paddock.server.zab.leader.Learner;
 import io.paddock.server.zab.leader.Learners;
 import io.paddock.server.zab.leader.SuccessorOrder;
@@ -43,6 +44,7 @@ public final class LeaderTransfer {
 
     private final Self self;
     private final Learners learners;
+    private final LeaderGrace grace;
     private final long requested;
     private final long preferenceEndMs;
     private final long deadlineMs;
@@ -57,9 +59,10 @@ public final class LeaderTransfer {
     /** A suffix for the reason that the leader logs with its role change. */
     private String cause = "";
 
-    LeaderTransfer(Self self, Learners learners, long requested, long nowMs) {
+    LeaderTransfer(Self self, Learners learners, LeaderGrace grace, long requested, long nowMs) {
         this.self = self;
         this.learners = learners;
+        this.grace = grace;
         this.requested = requested;
         // After that time, the leader takes the best follower that is ready. A second transfer costs less than a longer
         // wait.
@@ -94,7 +97,7 @@ public final class LeaderTransfer {
         if (other == ANY || other == requested) {
             return this;
         }
-        LeaderTransfer refused = new LeaderTransfer(self, learners, other, 0);
+        LeaderTransfer refused = new LeaderTransfer(self, learners, grace, other, 0);
         refused.failure = "another leadership transfer is in progress";
         return refused;
     }
@@ -208,6 +211,8 @@ public final class LeaderTransfer {
             return "runs ZooKeeper, which does not support leadership transfer";
         } else if (learners.capacity().wouldRestrictAsLeader(sid)) {
             return "has too little disk space to lead";
+        } else if (grace.delaysAsLeader(follower)) {
+            return "runs an older release, and can lead only a few seconds after it has joined";
         }
         return null;
     }

@@ -446,7 +446,7 @@ public final class Leading implements EnsembleRole {
         if (transfer != null) {
             return transfer.join(successor);
         }
-        LeaderTransfer attempt = new LeaderTransfer(self, learners, successor, nowMs);
+        LeaderTransfer attempt = new LeaderTransfer(self, learners, grace, successor, nowMs);
         transfer = attempt.tryStart(broadcast.lastZxid(), effects) ? attempt : null;
         return attempt;
     }

@@ -307,8 +307,10 @@ public final class Synchronizing implements EnsembleRole, Joining {
      */
     private void checkRewrite(QuorumPacket packet) {
         history.checkRewrite(packet, epoch);
-        if (Zxid.epoch(history.durable()) >= epoch && packet.zxid() < history.durable()) {
-            throw new ProtocolViolation(packet + " would remove transactions up to " + Zxid.toHex(history.durable())
+        long last = history.durable();
+        boolean mayCount = asVoter || leader.ours(); // ZooKeeper counts nothing of an observer.
+        if (mayCount && Zxid.epoch(last) >= epoch && Zxid.counter(last) != 0 && packet.zxid() < last) {
+            throw new ProtocolViolation(packet + " would remove transactions up to " + Zxid.toHex(last)
                     + ", which this leader may still commit; reconnecting");
         }
     }

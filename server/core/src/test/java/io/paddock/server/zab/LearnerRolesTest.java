@@ -366,6 +366,15 @@ class LearnerRolesTest {
         assertThat(world.take()).isEmpty();
     }
 
+    @Test
+    void theStartOfAnEpochIsNoTransactionToKeep() {
+        history = new History(2, 2, z("2.0"), new RecentTxns(500, z("2.0"), Zab.txns()));
+        role = new Synchronizing(Zab.self(1, 3, history), Master.leading(3), LINK, 2, new LeaderInfo(false, null), 0);
+
+        receive(PacketType.SNAP, "1.9");
+        assertThat(world.take()).containsExactly("save 1.9");
+    }
+
     @ParameterizedTest
     @CsvSource({"TRUNC", "SNAP"})
     void aServerRefusesToGoBackBeforeWhatItServedAndRejoinsByANewerSnapshot(PacketType type) {

@@ -135,6 +135,14 @@ public final class LeaderGrace {
                 || !next.isQuorum(sid -> sid != self.sid() && !announces(sid));
     }
 
+    /** Returns true if the voters would make this follower wait before it could lead, and no server would serve meanwhile. */
+    public boolean delaysAsLeader(Learner follower) {
+        return isOlderFollower(follower)
+                && learners.leadership() != null
+                && promise.isBound()
+                && !self.quorums().isQuorum(sid -> learners.follows(sid, LeaderGrace::isOlderFollower));
+    }
+
     private boolean announces(long sid) {
         return learners.follows(sid, Learner::announcesGrace);
     }
