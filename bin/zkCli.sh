@@ -19,7 +19,7 @@ self=$ZOOBINDIR/../libexec/zkEnv.sh
 . "$self"
 
 [ -z "$chosen_client_heap" ] || heap_warning CLIENT "$chosen_client_heap" >&2
-java_options=(-Djdk.console=java.base)
+java_options=()
 expect_short_run
 start_from_archive shell io.paddock.client.cli.Rehearsal
 run_client io.paddock.client.cli.Main "$@"

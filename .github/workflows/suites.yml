@@ -59,6 +59,7 @@ jobs:
       # Every user can write to the tool cache, so the doctor does not run a JDK from there as root.
       - name: Install JDK 25
         run: |
+          mkdir -p /usr/lib/jvm
           cp -R "$JAVA_HOME_25_X64/." /usr/lib/jvm/temurin-25
           chmod -R go-w /usr/lib/jvm/temurin-25
       - uses: mamba-org/setup-micromamba@v3

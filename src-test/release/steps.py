@@ -76,7 +76,7 @@ def maven(name: str, module: str, tests: str, options: str, **more) -> Step:
 
 
 def verify(name: str, options: str, occasion: str, parts: tuple[Step, ...] = ()) -> Step:
-    """The README's test command, with any user and JDK. It continues after a failed test, so that one run shows all failures."""
+    """The README's test command, with any user. It continues after a failed test, so that one run shows all failures."""
     return Step(
         name,
         f"src-test/support/time-build ./mvnw -B -ntp verify --fail-at-end -Dmaven.test.failure.ignore {options}".rstrip(),
@@ -85,7 +85,6 @@ def verify(name: str, options: str, occasion: str, parts: tuple[Step, ...] = ())
         suite=True,
         skips=SUITE_SKIPS + DEPEND_ON_THE_MACHINE + (NEED_ROOT if os.geteuid() != 0 else ()),
         programs=SUITE_PROGRAMS + BROWSER,
-        jdk=None,
         parts=parts,
         minutes_max=70,
     )

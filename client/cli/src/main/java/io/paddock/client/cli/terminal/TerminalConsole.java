@@ -53,7 +53,10 @@ public final class TerminalConsole implements AutoCloseable {
 
     private static TerminalConsole open(TerminalBuilder builder, boolean errorTerminal, boolean raw)
             throws IOException {
-        Terminal terminal = builder.system(true).dumb(true).build();
+        // JLine's probe for grapheme clusters reads the terminal's answer from the input, where it would swallow typed
+        // lines.
+        Terminal terminal =
+                builder.system(true).dumb(true).graphemeCluster(false).build();
         if (terminal.getColumns() <= 0 || terminal.getRows() <= 0) {
             // Some that are made by programs do not say; the line editor would show three dots.
             terminal.setSize(Size.of(80, 24));

@@ -121,7 +121,7 @@ public final class WindowsMain {
         return call.needsParser() ? main.runParser(call) : main.dispatch(call);
     }
 
-    @SuppressWarnings("SystemConsoleNull") // With jdk.console=java.base, a pipe gives no console.
+    @SuppressWarnings("SystemConsoleNull") // A pipe gives no console.
     private static String askForCredentials(String user) throws IOException {
         Console console = System.console();
         char[] password = console == null ? null : console.readPassword("Password of %s: ", user);
