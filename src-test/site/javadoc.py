@@ -47,7 +47,7 @@ def build(root: Path, output: Path) -> list[str]:
     sources = os.pathsep.join(f"{module}/src/main/java" for module in MODULES)
     with tempfile.TemporaryDirectory() as classes:
         common = ["-J-Duser.language=en", "-J-XX:TieredStopAtLevel=1", "-encoding", "UTF-8", "-classpath", classes + os.pathsep + libraries(root), *files]
-        # Java 17's javadoc crashes on a type that is nested in an internal record, if it reads that record from source.
+        # Javadoc has crashed on a type that is nested in an internal record, if it reads that record from source.
         subprocess.run([jdk_tool("javac"), "-proc:none", "-nowarn", "-sourcepath", sources, "-d", classes, *common], cwd=root, check=True)
         command = [
             *(jdk_tool("javadoc"), "-quiet", "-notimestamp", "-Xdoclint:all", "-Xmaxwarns", "100000", "-d", str(output)),
@@ -58,19 +58,7 @@ def build(root: Path, output: Path) -> list[str]:
     if result.returncode != 0:
         print(WARNING.sub("", result.stdout), file=sys.stderr)
         result.check_returncode()
-    repair(output)
     return warnings(result.stdout, (root / ".mvn/lint.properties").read_text(encoding="utf-8"))
-
-
-def repair(output: Path) -> None:
-    """Java 17's javadoc links to an anchor that it does not write, and imports fonts that it does not ship."""
-    for name, broken, repaired in (
-        ("constant-values.html", 'href="#io.paddock"', 'href="#"'),
-        ("stylesheet.css", "@import url('resources/fonts/dejavu.css');", ""),
-    ):
-        file = output / name
-        if file.exists():
-            file.write_text(file.read_text(encoding="utf-8").replace(broken, repaired), encoding="utf-8")
 
 
 def warnings(output: str, lint_properties: str) -> list[str]:
