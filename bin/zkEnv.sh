@@ -578,8 +578,10 @@ make_class_archive() {
     java=(nice -n "${2:-19}" "$JAVA" ${native_access:+"$native_access"} -cp "$jars")
     rehearsal=(-Xmx64m "-Dlogback.configurationFile=$default_conf_dir/logback.xml" "-Dzookeeper.log.dir=$work" "$1" "$work")
     [ "$1" = "$tools_rehearsal" ] || exec "${java[@]}" "-XX:ArchiveClassesAtExit=$work/classes.jsa" "${rehearsal[@]}"
-    # Only a static archive can hold picocli's classes, which are compiled for Java 5.
-    "${java[@]}" -XX:TieredStopAtLevel=1 "-XX:DumpLoadedClassList=$work/classes.txt" "${rehearsal[@]}" \
+    # Only a static archive can hold picocli's classes, which are compiled for Java 5. The list's lines "@cp" would link them, and
+    # Java archives no linked class that is so old.
+    "${java[@]}" -XX:TieredStopAtLevel=1 "-XX:DumpLoadedClassList=$work/loaded.txt" "${rehearsal[@]}" \
+      && sed '/^@cp /d' "$work/loaded.txt" >"$work/classes.txt" \
       && exec "${java[@]}" -Xmx128m -XX:+UseG1GC -Xshare:dump "-XX:SharedClassListFile=$work/classes.txt" \
         "-XX:SharedArchiveFile=$work/classes.jsa"
   ) && [ -s "$work/classes.jsa" ]; then

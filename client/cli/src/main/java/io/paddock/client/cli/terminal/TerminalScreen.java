@@ -31,6 +31,10 @@ final class TerminalScreen implements Screen {
     public void takeKeys() {
         if (before == null) {
             before = terminal.enterRawMode();
+            // Ctrl-C must remain a signal, so that it also cancels a command that is not reading keys.
+            Attributes raw = terminal.getAttributes();
+            raw.setLocalFlag(Attributes.LocalFlag.ISIG, true);
+            terminal.setAttributes(raw);
         }
     }
 

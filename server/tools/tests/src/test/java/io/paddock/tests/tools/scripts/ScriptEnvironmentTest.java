@@ -93,9 +93,7 @@ class ScriptEnvironmentTest extends WithOneServer {
                     .isEqualTo(new Outcome(1, "", error));
         }
         Map<String, String> old = Map.of("JAVA_HOME", jdk.toString());
-        assertThat(paddock.zkServer(old, "start-foreground", server.file().toString())
-                        .err())
-                .endsWith(error);
+        assertThat(paddock.zkServer(old, "start-foreground").err()).endsWith(error);
     }
 
     @Test
