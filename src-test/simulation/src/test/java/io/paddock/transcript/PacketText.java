@@ -120,8 +120,7 @@ final class PacketText {
 
     /** Of a Paddock follower. */
     static QuorumPacket paddockFollowerInfo(long sid, long zxid) {
-        LearnerInfo info =
-                new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, 0, Capacity.UNLIMITED, false, 0, false);
+        LearnerInfo info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, 0, Capacity.UNLIMITED, false, 0, true);
         return QuorumPacket.of(PacketType.FOLLOWER_INFO, zxid, info.toBytes());
     }
 
