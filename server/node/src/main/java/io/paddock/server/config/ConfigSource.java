@@ -23,6 +23,7 @@ public final class ConfigSource {
     private final Properties flags;
     private final Properties exported;
     private final SortedMap<String, Setting> settings = new TreeMap<>();
+    private final List<Setting> secrets;
     private final List<Problem> problems;
 
     /**
@@ -36,6 +37,7 @@ public final class ConfigSource {
         this.overrides = overrides;
         this.flags = flags;
         this.exported = exported;
+        this.secrets = read.entries().stream().filter(Setting::mayHoldSecret).toList();
         this.problems = problems;
         Settings unmarked = read.copy();
         for (Key key : Keys.all()) {
@@ -100,6 +102,19 @@ public final class ConfigSource {
         names.addAll(other.settings.keySet());
         names.removeIf(name -> Objects.equals(text(name), other.text(name)));
         return names;
+    }
+
+    /** Returns the system properties without the secrets of flags and of the file. */
+    public SortedMap<String, String> redact(Properties systemProperties) {
+        SortedMap<String, String> shown = new TreeMap<>();
+        for (String name : systemProperties.stringPropertyNames()) {
+            shown.put(name, Setting.isSecret(name) ? Setting.HIDDEN : systemProperties.getProperty(name));
+        }
+        for (Setting secret : secrets) {
+            shown.computeIfPresent(
+                    Key.PREFIX + secret.key(), (_, _) -> secret.mayBeSecretLine() ? null : Setting.HIDDEN);
+        }
+        return shown;
     }
 
     /** Sets the key's system properties as in the later source, because {@code system_properties} shows them. */

@@ -10,12 +10,10 @@ import io.paddock.server.admin.sessions.SessionCommands;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.parse.RedactedConfig;
-import io.paddock.server.config.parse.Setting;
 import io.paddock.server.metrics.Metrics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -96,7 +94,7 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
                 fields.put("connections", ConnectionFields.brief(server.connections()));
                 fields.put("secure_connections", List.of());
             }
-            case SYSTEM_PROPERTIES -> fields.putAll(systemProperties());
+            case SYSTEM_PROPERTIES -> fields.putAll(config.source().redact(System.getProperties()));
             case VOTING_VIEW -> fields.put("current_config", EnsembleFields.votingView(config, server));
             case WATCH_SUMMARY -> fields.putAll(watchSummary());
             case WATCHES -> fields.put("session_id_to_watched_paths", server.watches());
@@ -179,15 +177,6 @@ public record Commands(ServerConfig config, Metrics metrics, FourLetterWords wor
         } catch (NumberFormatException notANumber) {
             return Map.of("error", needed + ", got " + values.get(0));
         }
-    }
-
-    /** Hides passwords, because any client that can reach this port may read the properties. */
-    private static Map<String, String> systemProperties() {
-        Map<String, String> shown = new TreeMap<>();
-        for (String name : System.getProperties().stringPropertyNames()) {
-            shown.put(name, Setting.isSecret(name) ? Setting.HIDDEN : System.getProperty(name));
-        }
-        return shown;
     }
 
     private Map<String, Object> watchSummary() {

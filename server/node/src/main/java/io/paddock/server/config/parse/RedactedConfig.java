@@ -2,11 +2,16 @@ package io.paddock.server.config.parse;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Redacts a configuration file before it is shown to operators. Hides the values of secret keys, even in lines that are commented out. */
+/** Redacts a configuration file before it is shown to operators. Hides the values that may be secrets, even in lines that are commented out. */
 public final class RedactedConfig {
 
     private static final String COMMENT_SIGNS = "(?m)^[ \t\f]*[#!][#! \t\f]*";
+
+    /** Tells an entry that is commented out from a sentence, whose first word would also count as an unknown key. */
+    private static final Pattern COMMENTED_ENTRY = Pattern.compile(COMMENT_SIGNS + "[\\w.-]+\\s*=");
 
     private RedactedConfig() {}
 
@@ -16,20 +21,20 @@ public final class RedactedConfig {
      * @param text the content of a properties file
      */
     public static String of(String text) {
-        List<Setting> secrets = new ArrayList<>(secretsOf(text));
-        secrets.addAll(secretsOf(text.replaceAll(COMMENT_SIGNS, "")));
+        String[] lines = text.split("\r\n|\r|\n", -1);
+        Stream<Setting> commented = secretsOf(text.replaceAll(COMMENT_SIGNS, ""))
+                .filter(entry -> Setting.isSecret(entry.key())
+                        || COMMENTED_ENTRY.matcher(lines[entry.line() - 1]).lookingAt());
+        List<Setting> secrets = Stream.concat(commented, secretsOf(text)).toList();
         if (secrets.isEmpty()) {
             return text;
         }
-        String[] lines = text.split("\r\n|\r|\n", -1);
         secrets.forEach(secret -> hide(lines, secret));
         return String.join("\n", lines);
     }
 
-    private static List<Setting> secretsOf(String text) {
-        return PropertyLines.parse(text, "", new ArrayList<>()).stream()
-                .filter(entry -> Setting.isSecret(entry.key()))
-                .toList();
+    private static Stream<Setting> secretsOf(String text) {
+        return PropertyLines.parse(text, "", new ArrayList<>()).stream().filter(Setting::mayHoldSecret);
     }
 
     /** Hides the value of one entry, and clears its continuation lines. */
@@ -37,7 +42,7 @@ public final class RedactedConfig {
         int line = secret.line() - 1;
         boolean continued = lines[line].stripTrailing().endsWith("\\");
         String sign = lines[line].matches(COMMENT_SIGNS + ".*") ? "#" : "";
-        lines[line] = sign + secret.key() + "=" + Setting.HIDDEN;
+        lines[line] = sign + (secret.mayBeSecretLine() ? "" : secret.key() + "=") + Setting.HIDDEN;
         while (continued && ++line < lines.length) {
             continued = lines[line].stripTrailing().endsWith("\\");
             lines[line] = "";

@@ -3,7 +3,7 @@ package io.paddock.server.config.parse;
 import io.paddock.server.config.keys.Keys;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -45,15 +45,24 @@ public record Setting(String key, String value, String source, int line) {
 
     /** A backslash at the end of a line joins the next line to the value. Hides that line's secret in a text that quotes the value. */
     String hideJoinedSecret(String text) {
-        Matcher separator = KEY_SEPARATOR.matcher(value == null ? "" : value);
-        while (separator.find()) {
-            String start = value.substring(0, separator.end());
-            if (isSecret(start)) {
-                String hidden = visible(start) + HIDDEN;
-                return text.replace(value, hidden).replace(visible(value), hidden);
-            }
-        }
-        return text;
+        return beforeJoinedSecret()
+                .map(start -> visible(start) + HIDDEN)
+                .map(hidden -> text.replace(value, hidden).replace(visible(value), hidden))
+                .orElse(text);
+    }
+
+    private Optional<String> beforeJoinedSecret() {
+        return KEY_SEPARATOR
+                .matcher(value == null ? "" : value)
+                .results()
+                .map(separator -> value.substring(0, separator.end()))
+                .filter(Setting::isSecret)
+                .findFirst();
+    }
+
+    /** True if admin commands must hide the value. A typing mistake can put a password under any unknown key, or into another key's value. */
+    public boolean mayHoldSecret() {
+        return isSecret(key) || isUnknown() || beforeJoinedSecret().isPresent();
     }
 
     String where() {

@@ -10,7 +10,8 @@ class RedactedConfigTest {
 
     @Test
     void aTextWithoutSecretsIsShownAsItIs() {
-        String text = "# A comment\r\ndataDir=/data\r\nauthProvider.1=com.example.Tokens\r\n\r\nclientPort : 2181";
+        String text =
+                "# A comment\r\n# Note: tickTime=2000 is the default\r\n#tickTime=500\r\ndataDir=/data\r\nauthProvider.1=com.example.Tokens\r\n\r\nclientPort : 2181";
         assertThat(RedactedConfig.of(text)).isEqualTo(text);
     }
 
@@ -41,6 +42,11 @@ class RedactedConfigTest {
                 "# a path such as C:\\\nssl.keyStore.password=hush",
                 "ssl.keyStore.passwordPath=hush",
                 "authProvider.1.apiKey=hush",
+                "ssl.keyStore.pwd=hush",
+                "# ssl.keyStore.pwd = hush",
+                "ssl.keyStore.password=\nhush",
+                "ssl.keyStore.password=\nhush==",
+                "ssl.keyStore.type=JKS\\\nssl.keyStore.pass\\u0077ord=hush",
                 "#zookeeper.authProvider.ldap.bind.token=hush"
             })
     void aSecretIsHiddenHoweverItIsWritten(String text) {

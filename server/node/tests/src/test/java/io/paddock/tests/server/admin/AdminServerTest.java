@@ -200,7 +200,10 @@ class AdminServerTest {
     void systemPropertiesAndTheConfigurationHidePasswords() throws IOException {
         ServerSetup setup = ServerSetup.of(Installation.underTest(), directory.resolve("secretive"))
                 .adminServer(0)
-                .config("ssl.quorum.keyStore.password", "hush-hush");
+                .config("ssl.quorum.keyStore.password", "hush-hush")
+                .config("ssl.quorum.trustStore.pwd", "hush-hush")
+                .config("ssl.trustStore.location", "/trusted.jksssl.trustStore.password=hush-hush")
+                .config("hush-hush", "");
         try (ServerProcess server = setup.start()) {
             String url = AdminHttp.urlOf(server);
             for (String command : new String[] {"sysp", "icfg"}) {
