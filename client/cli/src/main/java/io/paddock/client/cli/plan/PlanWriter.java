@@ -76,6 +76,9 @@ final class PlanWriter {
     /** The paths in {@link #lastAcls} with a child that a repeated command must still create or remove. */
     private final Set<String> unfinished = new HashSet<>();
 
+    /** The paths that have their {@link InterimAcl} now. */
+    private final Set<String> interim = new HashSet<>();
+
     private long planBytes;
     private long writes;
     private boolean changesAcl;
@@ -247,16 +250,29 @@ final class PlanWriter {
             return;
         }
         List<Entry> firstAcls = new ArrayList<>();
+        List<Entry> interimAcls = new ArrayList<>();
         for (Entry entry : entries) {
-            if (changesAcl(entry) && aclComesFirst(entry)) {
+            boolean first = changesAcl(entry) && aclComesFirst(entry);
+            if (exposesData(entry, first)) {
+                interimAcls.add(entry);
+            } else if (first) {
                 firstAcls.add(entry);
             }
         }
         Set<String> hasAcl = pathsOf(sendEach(firstAcls, this::setAcl));
+        interim.addAll(pathsOf(sendEach(interimAcls, this::setInterimAcl)));
         Set<String> triedAcl = pathsOf(firstAcls);
-        entries.removeIf(entry -> triedAcl.contains(entry.path()) && !hasAcl.contains(entry.path()));
+        triedAcl.addAll(pathsOf(interimAcls));
+        entries.removeIf(entry ->
+                triedAcl.contains(entry.path()) && !hasAcl.contains(entry.path()) && !interim.contains(entry.path()));
         List<Entry> written = fits() && counts.failures > failures ? List.of() : transact(entries);
-        counts.untouched = fits() && written.isEmpty() && hasAcl.isEmpty();
+        Set<String> done = pathsOf(written);
+        interimAcls.removeIf(entry -> done.contains(entry.path()) || !interim.contains(entry.path()));
+        boolean restored =
+                sendEach(interimAcls, entry -> setAcl(entry, entry.before().acl()))
+                                .size()
+                        == interimAcls.size();
+        counts.untouched = fits() && written.isEmpty() && hasAcl.isEmpty() && restored;
 
         List<Entry> nextAcls = new ArrayList<>();
         for (Entry entry : written) {
@@ -278,13 +294,22 @@ final class PlanWriter {
             }
         }
         if (counts.failures > failures) {
-            Set<String> done = pathsOf(written);
             batch.stream().filter(entry -> !done.contains(entry.path())).forEach(this::noteUnfinished);
         }
         sendEach(nextAcls, this::setAcl).forEach(this::count);
     }
 
-    /** The other writes may need a new permission. New data may be a secret, which the old ACL must not expose. */
+    /** Whether that order of ACL and data would show a value to a reader that the value's own ACL denies. */
+    private static boolean exposesData(Entry entry, boolean aclFirst) {
+        if (!changesAcl(entry) || entry.sameData()) {
+            return false;
+        }
+        List<Acl> old = entry.before().acl();
+        List<Acl> wanted = entry.after().acl();
+        return aclFirst ? InterimAcl.hasOtherReader(wanted, old) : InterimAcl.hasOtherReader(old, wanted);
+    }
+
+    /** The other writes may need a new permission. If the client keeps its permissions, a stricter ACL saves the interim ACL. */
     private boolean aclComesFirst(Entry entry) throws InterruptedException {
         if ((granted(entry.after(), entry) & ~granted(entry.before(), entry)) != 0) {
             return true;
@@ -297,16 +322,18 @@ final class PlanWriter {
     private void setLastAcls() throws InterruptedException {
         for (String path : unfinished) {
             lastAcls.remove(path);
-            counts.fail(
-                    path + " keeps its old ACL, because the new ACL would deny the remaining writes of its children");
+            counts.fail(path + (interim.contains(path) ? " keeps an interim ACL" : " keeps its old ACL")
+                    + ", because the new ACL would deny the remaining writes of its children");
         }
-        if (!lastAcls.isEmpty()) {
-            List<Entry> same = compare(
-                    List.copyOf(lastAcls.values()),
-                    (entry, now) -> now != null
-                            && now.ctime() == entry.before().edition().ctime());
-            sendEach(same, this::setAcl).forEach(this::count);
-        }
+        // An interim ACL may deny a stat. Its version shows that the znode was not created again.
+        Map<Boolean, List<Entry>> hasInterim =
+                lastAcls.values().stream().collect(Collectors.partitioningBy(entry -> interim.contains(entry.path())));
+        List<Entry> same = compare(
+                hasInterim.get(false),
+                (entry, now) ->
+                        now != null && now.ctime() == entry.before().edition().ctime());
+        same.addAll(hasInterim.get(true));
+        sendEach(same, this::setAcl).forEach(this::count);
     }
 
     private static boolean changesAcl(Entry entry) {
@@ -318,7 +345,7 @@ final class PlanWriter {
     }
 
     private static Set<String> pathsOf(List<Entry> entries) {
-        return entries.stream().map(Entry::path).collect(Collectors.toSet());
+        return entries.stream().map(Entry::path).collect(Collectors.toCollection(HashSet::new));
     }
 
     /**
@@ -440,8 +467,17 @@ final class PlanWriter {
     }
 
     private CompletableFuture<?> setAcl(Entry entry) {
-        return client.setAcl(
-                entry.path(), entry.after().acl(), entry.before().edition().aclVersion());
+        return setAcl(entry, entry.after().acl());
+    }
+
+    private CompletableFuture<?> setInterimAcl(Entry entry) {
+        return setAcl(
+                entry, InterimAcl.between(entry.before().acl(), entry.after().acl()));
+    }
+
+    private CompletableFuture<?> setAcl(Entry entry, List<Acl> acl) {
+        int ownChanges = interim.remove(entry.path()) ? 1 : 0;
+        return client.setAcl(entry.path(), acl, entry.before().edition().aclVersion() + ownChanges);
     }
 
     /** A single value may be so large that only a plain request can carry it. */

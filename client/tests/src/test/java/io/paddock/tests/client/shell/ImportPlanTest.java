@@ -3,6 +3,7 @@ package io.paddock.tests.client.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.network.FaultyProxy;
 import java.io.OutputStream;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code import} applies a plan: its transactions, the order of ACLs and data, concurrent changes, and gzipped files. */
@@ -129,10 +131,52 @@ class ImportPlanTest {
             assertThat(run(BOB, "import --overwrite FILE").out()).startsWith("Created 0, replaced 1,");
         }
 
+        /** In the first case, the new ACL denies the write. In the second, it admits a reader that the old data must not have. */
+        @ParameterizedTest
+        @CsvSource({"public, world:anyone:cdrwa, secret, auth::ra", "secret, auth::cdrwa, public, world:anyone:cdrwa"})
+        void noReaderSeesAValueThatItsAclDenies(String old, String oldAcl, String value, String acl) throws Exception {
+            create("/app=" + value);
+            run(BOB, "setAcl /app " + acl, "export /app FILE");
+            try (FaultyProxy proxy = new FaultyProxy(server.port())) {
+                for (int request = 2; request == 2 || proxy.hasActed(); request++) {
+                    newChroot();
+                    create("/app=" + old);
+                    run(BOB, "setAcl /app " + oldAcl);
+                    AtomicBoolean exposed = new AtomicBoolean();
+                    proxy.beforeRequest(request, () -> exposed.set(isExposed()));
+                    runOn(proxy.connectString() + chroot, BOB, "import --overwrite FILE /app");
+                    assertThat(exposed).as("at %d", request).isFalse();
+                    assertThat(run(BOB, "diff /app file:FILE")).isEqualTo(new ShellOutcome(0, "", ""));
+                }
+            }
+        }
+
+        @Test
+        void aRefusedPlanPutsTheOldAclBack() throws Exception {
+            create("/app=public", "/app/closed=");
+            run("setAcl /app/closed world:anyone:r");
+            write("/=secret", "/closed=", "/closed/child=");
+            String text = Files.readString(file).replaceFirst("31", "16");
+            Files.writeString(file, text.replaceFirst("(\"/closed\".*)31", "$11"));
+            assertThat(run("import --overwrite FILE").err()).contains("Nothing was changed.");
+            assertThat(client.getAcl("/app").acl()).isEqualTo(Acl.OPEN);
+            assertThat(tree("/app")).containsExactly("/app=public", "/app/closed=");
+        }
+
+        @Test
+        void aLargePlanSetsItsLastAclAfterAnInterimAclThatDeniesReads() throws Exception {
+            create("/app=public");
+            write("/=secret", "/1=" + LARGE, "/2=" + LARGE, "/3=" + LARGE, "/4=" + LARGE);
+            Files.writeString(file, Files.readString(file).replaceFirst("31", "16"));
+            assertThat(run("import --overwrite FILE").out()).startsWith("Created 4, replaced 1,");
+            assertThat(client.getAcl("/app").acl()).containsExactly(new Acl(Acl.ADMIN, AuthId.ANYONE));
+        }
+
         private boolean isExposed() {
             try {
                 return client.getData("/app").text().equals("secret")
-                        && client.getAcl("/app").acl().equals(Acl.OPEN);
+                        && client.getAcl("/app").acl().stream()
+                                .anyMatch(entry -> entry.id().equals(AuthId.ANYONE) && (entry.perms() & Acl.READ) != 0);
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
