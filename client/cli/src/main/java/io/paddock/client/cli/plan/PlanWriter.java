@@ -15,6 +15,7 @@ import io.paddock.client.cli.subtree.Step;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
+import io.paddock.common.InterimAcl;
 import io.paddock.common.Stat;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -299,7 +300,7 @@ final class PlanWriter {
         sendEach(nextAcls, this::setAcl).forEach(this::count);
     }
 
-    /** Whether that order of ACL and data would show a value to a reader that the value's own ACL denies. */
+    /** Whether setting the ACL first, or else last, would show a value to a reader that the value's own ACL denies. */
     private static boolean exposesData(Entry entry, boolean aclFirst) {
         if (!changesAcl(entry) || entry.sameData()) {
             return false;
@@ -309,7 +310,7 @@ final class PlanWriter {
         return aclFirst ? InterimAcl.hasOtherReader(wanted, old) : InterimAcl.hasOtherReader(old, wanted);
     }
 
-    /** The other writes may need a new permission. If the client keeps its permissions, a stricter ACL saves the interim ACL. */
+    /** The other writes may need a new permission. If the client keeps its permissions, a stricter ACL that comes first needs no interim ACL. */
     private boolean aclComesFirst(Entry entry) throws InterruptedException {
         if ((granted(entry.after(), entry) & ~granted(entry.before(), entry)) != 0) {
             return true;
@@ -323,7 +324,8 @@ final class PlanWriter {
         for (String path : unfinished) {
             lastAcls.remove(path);
             counts.fail(path + (interim.contains(path) ? " keeps an interim ACL" : " keeps its old ACL")
-                    + ", because the new ACL would deny the remaining writes of its children");
+                    + ", because the new ACL would deny the remaining writes of its children"
+                    + (interim.contains(path) ? ". If a repeated import cannot read it, use setAcl" : ""));
         }
         // An interim ACL may deny a stat. Its version shows that the znode was not created again.
         Map<Boolean, List<Entry>> hasInterim =

@@ -3,7 +3,10 @@ package io.paddock.server.admin.console;
 import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
+import io.paddock.common.InterimAcl;
 import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.Stat;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetAcl;
@@ -52,8 +55,19 @@ final class ImportBatch {
         }
     }
 
-    /** The action for one znode, which runs after the reads. */
-    private interface Step extends Supplier<CompletableFuture<Result>> {}
+    /**
+     * The action for one znode, which runs after the reads.
+     *
+     * @param hasLateWrites true if the action sends a write after a response. The next step then waits, so that parents come first
+     */
+    private record Step(Supplier<CompletableFuture<Result>> action, boolean hasLateWrites) {}
+
+    /** How a znode's ACL differs from the file's. */
+    private enum AclChange {
+        NONE,
+        SAME_READERS,
+        OTHER_READERS
+    }
 
     private final Requests tree;
     private final boolean overwrite;
@@ -70,21 +84,17 @@ final class ImportBatch {
     CompletableFuture<Map<String, Object>> run(byte[] body) {
         List<Create> znodes = decode(body);
         return Requests.all(znodes.stream().map(this::plan).toList())
-                .thenCompose(steps -> write(znodes, steps, new ArrayList<>()))
+                .thenCompose(steps -> write(steps, new ArrayList<>()))
                 .thenApply(results ->
                         Map.of("results", results.stream().map(Result::fields).toList()));
     }
 
-    /**
-     * Starts the remaining steps in order. Waits for the result of each TTL create. If the server does not support TTLs, the znode has to
-     * be created again without a TTL, and that must happen before its children are created.
-     */
-    private static CompletableFuture<List<Result>> write(
-            List<Create> znodes, List<Step> steps, List<CompletableFuture<Result>> started) {
+    /** Starts the remaining steps in order. */
+    private static CompletableFuture<List<Result>> write(List<Step> steps, List<CompletableFuture<Result>> started) {
         for (int i = started.size(); i < steps.size(); i++) {
-            started.add(steps.get(i).get().exceptionally(ImportBatch::refused));
-            if (znodes.get(i).op() == OpCode.CREATE_TTL) {
-                return started.get(i).thenCompose(done -> write(znodes, steps, started));
+            started.add(steps.get(i).action().get().exceptionally(ImportBatch::refused));
+            if (steps.get(i).hasLateWrites()) {
+                return started.get(i).thenCompose(done -> write(steps, started));
             }
         }
         return Requests.all(started);
@@ -121,8 +131,9 @@ final class ImportBatch {
         return tree.send(new Exists(wanted.path(), false))
                 .thenCompose(reply -> compare(wanted, (StatReply) reply))
                 .exceptionally(failure -> Refusal.causeOf(failure).is(ErrorCode.NO_NODE)
-                        ? () -> create(wanted)
-                        : () -> CompletableFuture.failedFuture(failure));
+                        // A server without TTLs refuses that create, and gets a second one.
+                        ? new Step(() -> create(wanted), wanted.op() == OpCode.CREATE_TTL)
+                        : new Step(() -> CompletableFuture.failedFuture(failure), false));
     }
 
     /** Reads the existing data only if its length matches, so a batch reads no more data than it imports. */
@@ -132,11 +143,24 @@ final class ImportBatch {
                         ? tree.send(new GetData(wanted.path(), false))
                                 .thenApply(reply -> Arrays.equals(((DataReply) reply).data(), wanted.data()))
                         : CompletableFuture.completedFuture(false);
-        CompletableFuture<Boolean> sameAcl = lastAclRead
+        CompletableFuture<AclChange> aclChange = lastAclRead
                 .thenCompose(previous -> tree.send(new GetAcl(wanted.path())))
-                .thenApply(reply -> isSameAcl(((AclReply) reply).acl(), wanted.acl()));
-        lastAclRead = sameAcl.exceptionally(failure -> false);
-        return sameData.thenCombine(sameAcl, (data, acl) -> () -> update(wanted, existing, data, acl));
+                .thenApply(reply -> aclChange(((AclReply) reply).acl(), wanted.acl()));
+        lastAclRead = aclChange.exceptionally(failure -> AclChange.NONE);
+        return sameData.thenCombine(
+                aclChange,
+                (same, acl) -> !same && acl == AclChange.OTHER_READERS && overwrite && !isMasked(wanted)
+                        ? new Step(() -> updateUnderInterimAcl(wanted, existing.stat()), true)
+                        : new Step(() -> update(wanted, existing, same, acl == AclChange.NONE), false));
+    }
+
+    private static AclChange aclChange(List<Acl> existing, List<Acl> wanted) {
+        if (isSameAcl(existing, wanted)) {
+            return AclChange.NONE;
+        }
+        return InterimAcl.hasOtherReader(existing, wanted) || InterimAcl.hasOtherReader(wanted, existing)
+                ? AclChange.OTHER_READERS
+                : AclChange.SAME_READERS;
     }
 
     private CompletableFuture<Result> create(Create wanted) {
@@ -175,6 +199,20 @@ final class ImportBatch {
                     new SetAcl(wanted.path(), wanted.acl(), existing.stat().aversion())));
         }
         return Requests.all(writes).thenApply(replies -> new Result("replaced", ""));
+    }
+
+    /** Reads the old ACL again, because the batch keeps no ACLs. If the data is refused, the znode gets that ACL back. */
+    private CompletableFuture<Result> updateUnderInterimAcl(Create wanted, Stat stat) {
+        Path path = wanted.path();
+        int interimVersion = stat.aversion() + 1;
+        return tree.send(new GetAcl(path))
+                .thenApply(reply -> ((AclReply) reply).acl())
+                .thenCompose(old -> tree.send(new SetAcl(path, InterimAcl.between(old, wanted.acl()), stat.aversion()))
+                        .thenCompose(_ -> tree.send(new SetData(path, wanted.data(), stat.version()))
+                                .exceptionallyCompose(failure -> tree.send(new SetAcl(path, old, interimVersion))
+                                        .thenCompose(_ -> CompletableFuture.failedFuture(failure)))))
+                .thenCompose(_ -> tree.send(new SetAcl(path, wanted.acl(), interimVersion)))
+                .thenApply(_ -> new Result("replaced", ""));
     }
 
     /** Writing a masked ACL would lock everyone out. */

@@ -1,7 +1,5 @@
-package io.paddock.client.cli.plan;
+package io.paddock.common;
 
-import io.paddock.common.Acl;
-import io.paddock.common.AuthId;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -9,17 +7,17 @@ import java.util.stream.Stream;
  * The ACL that a znode has while an import replaces both its data and its ACL. No request changes both at once, so without this ACL the old
  * readers could see the new data, or the new readers the old data.
  */
-final class InterimAcl {
+public final class InterimAcl {
 
     private InterimAcl() {}
 
     /** Whether the first ACL has a reader that the second may deny. Only the server knows whether different IDs overlap. */
-    static boolean hasOtherReader(List<Acl> acl, List<Acl> other) {
+    public static boolean hasOtherReader(List<Acl> acl, List<Acl> other) {
         return acl.stream().anyMatch(entry -> reads(entry) && !mayRead(entry.id(), other));
     }
 
     /** Grants READ only where both ACLs do, and every other permission of either ACL. */
-    static List<Acl> between(List<Acl> old, List<Acl> wanted) {
+    public static List<Acl> between(List<Acl> old, List<Acl> wanted) {
         return Stream.concat(withCommonReaders(old, wanted), withCommonReaders(wanted, old))
                 .distinct()
                 .toList();

@@ -1,0 +1,82 @@
+package io.paddock.server.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
+import io.paddock.common.CreateMode;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.Stat;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.GetAcl;
+import io.paddock.common.protocol.ServerReply;
+import io.paddock.common.protocol.ServerReply.AclReply;
+import io.paddock.common.protocol.ServerReply.StatReply;
+import io.paddock.common.protocol.SetAcl;
+import io.paddock.common.protocol.SetData;
+import io.paddock.common.wire.WireOutput;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An import replaces the data and the ACL of one znode. One of the two values is a secret, which only its own ACL protects. */
+class ImportBatchTest {
+
+    private static final List<Acl> PRIVATE = List.of(new Acl(Acl.ALL, new AuthId("x509", "CN=ann")));
+
+    private List<Acl> acl;
+    private int aclVersion;
+    private boolean holdsSecret;
+    private boolean refusesData;
+    private boolean wasExposed;
+
+    @ParameterizedTest(name = "the old value is the secret: {0}")
+    @ValueSource(booleans = {false, true})
+    void theSecretIsNeverReadableForAll(boolean oldIsSecret) {
+        assertThat(replace(oldIsSecret)).contains("replaced");
+        assertThat(wasExposed).isFalse();
+        assertThat(holdsSecret).isNotEqualTo(oldIsSecret);
+        assertThat(acl).isEqualTo(oldIsSecret ? Acl.OPEN : PRIVATE);
+    }
+
+    @ParameterizedTest(name = "the old value is the secret: {0}")
+    @ValueSource(booleans = {false, true})
+    void refusedDataLeavesTheOldAcl(boolean oldIsSecret) {
+        refusesData = true;
+        assertThat(replace(oldIsSecret)).contains("refused", "quota");
+        assertThat(wasExposed).isFalse();
+        assertThat(acl).isEqualTo(oldIsSecret ? PRIVATE : Acl.OPEN);
+    }
+
+    private String replace(boolean oldIsSecret) {
+        holdsSecret = oldIsSecret;
+        acl = oldIsSecret ? PRIVATE : Acl.OPEN;
+        WireOutput batch = new WireOutput();
+        new Create(OpCode.CREATE, Path.of("/a"), new byte[1], oldIsSecret ? Acl.OPEN : PRIVATE, CreateMode.PERSISTENT)
+                .write(batch);
+        return new ImportBatch(this::serve, true)
+                .run(batch.toByteArray())
+                .join()
+                .toString();
+    }
+
+    private CompletableFuture<ServerReply> serve(ClientRequest request) {
+        if (request instanceof SetData && refusesData) {
+            return CompletableFuture.failedFuture(Refusal.of(ErrorCode.QUOTA_EXCEEDED));
+        } else if (request instanceof SetData) {
+            holdsSecret = !holdsSecret;
+        } else if (request instanceof SetAcl change) {
+            assertThat(change.version()).isEqualTo(aclVersion++);
+            acl = change.acl();
+        }
+        wasExposed |= holdsSecret
+                && acl.stream().anyMatch(entry -> entry.id().equals(AuthId.ANYONE) && (entry.perms() & Acl.READ) != 0);
+        Stat stat = new Stat(1, 1, 0, 0, 0, 0, aclVersion, 0, 0, 0, 1);
+        return CompletableFuture.completedFuture(
+                request instanceof GetAcl ? new AclReply(acl, stat) : new StatReply(stat));
+    }
+}
