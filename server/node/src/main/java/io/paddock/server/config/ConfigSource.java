@@ -104,15 +104,14 @@ public final class ConfigSource {
         return names;
     }
 
-    /** Returns the system properties without the secrets of flags and of the file. */
+    /** Returns the system properties without secrets. Omits the file's unknown keys, because such a key can itself be a wrapped password. */
     public SortedMap<String, String> redact(Properties systemProperties) {
         SortedMap<String, String> shown = new TreeMap<>();
         for (String name : systemProperties.stringPropertyNames()) {
             shown.put(name, Setting.isSecret(name) ? Setting.HIDDEN : systemProperties.getProperty(name));
         }
         for (Setting secret : secrets) {
-            shown.computeIfPresent(
-                    Key.PREFIX + secret.key(), (_, _) -> secret.mayBeSecretLine() ? null : Setting.HIDDEN);
+            shown.computeIfPresent(Key.PREFIX + secret.key(), (_, _) -> secret.isUnknown() ? null : Setting.HIDDEN);
         }
         return shown;
     }

@@ -11,7 +11,8 @@ public final class RedactedConfig {
     private static final String COMMENT_SIGNS = "(?m)^[ \t\f]*[#!][#! \t\f]*";
 
     /** Tells an entry that is commented out from a sentence, whose first word would also count as an unknown key. */
-    private static final Pattern COMMENTED_ENTRY = Pattern.compile(COMMENT_SIGNS + "[\\w.-]+\\s*=");
+    private static final Pattern COMMENTED_ENTRY =
+            Pattern.compile(COMMENT_SIGNS + "([\\w-]+\\s*=|[\\w-]+\\.[\\w.-]+\\s*[=:])");
 
     private RedactedConfig() {}
 
@@ -29,12 +30,25 @@ public final class RedactedConfig {
         if (secrets.isEmpty()) {
             return text;
         }
+        List<Integer> wrapped = secrets.stream()
+                .filter(secret ->
+                        Setting.isSecret(secret.key()) && secret.value().isEmpty())
+                .map(Setting::line)
+                .filter(next -> next < lines.length && !lines[next].isBlank() && !hasKnownKey(lines[next]))
+                .toList();
         secrets.forEach(secret -> hide(lines, secret));
+        // An editor can wrap a password onto the next line, where it may look like an entry or a comment.
+        wrapped.forEach(next -> lines[next] = Setting.HIDDEN);
         return String.join("\n", lines);
     }
 
     private static Stream<Setting> secretsOf(String text) {
         return PropertyLines.parse(text, "", new ArrayList<>()).stream().filter(Setting::mayHoldSecret);
+    }
+
+    private static boolean hasKnownKey(String line) {
+        return PropertyLines.parse(line.replaceAll(COMMENT_SIGNS, ""), "", new ArrayList<>()).stream()
+                .anyMatch(entry -> !entry.isUnknown());
     }
 
     /** Hides the value of one entry, and clears its continuation lines. */

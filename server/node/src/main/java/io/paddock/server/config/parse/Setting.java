@@ -86,7 +86,7 @@ public record Setting(String key, String value, String source, int line) {
     }
 
     /** An unknown key can be a misspelled key of a secret. */
-    private boolean isUnknown() {
+    public boolean isUnknown() {
         return !source.equals(COMMAND_LINE) && !Keys.isKnown(key) && !OTHER_FILES.contains(key);
     }
 

@@ -46,6 +46,10 @@ class RedactedConfigTest {
                 "# ssl.keyStore.pwd = hush",
                 "ssl.keyStore.password=\nhush",
                 "ssl.keyStore.password=\nhush==",
+                "ssl.keyStore.password=\n#hush",
+                "ssl.keyStore.password=\nhush:3",
+                "#ssl.keyStore.password=\n#hush",
+                "#ssl.keyStore.pwd: hush",
                 "ssl.keyStore.type=JKS\\\nssl.keyStore.pass\\u0077ord=hush",
                 "#zookeeper.authProvider.ldap.bind.token=hush"
             })
