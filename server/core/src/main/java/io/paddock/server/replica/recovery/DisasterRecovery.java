@@ -293,7 +293,7 @@ public final class DisasterRecovery implements HistoryGuard {
             return null;
         }
         return "the ensemble was recovered in epoch " + state.recoveredEpoch()
-                + ", so this server needs its data. If the member lists differ, run paddock recover --join here";
+                + ", so this server's own data does not count";
     }
 
     /**

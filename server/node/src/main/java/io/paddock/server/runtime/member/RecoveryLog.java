@@ -4,6 +4,9 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.recovery.DisasterRecovery;
 import io.paddock.server.replica.recovery.OtherHistories;
 import io.paddock.server.replica.recovery.RecoveryState;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Restoring;
+import io.paddock.server.zab.Synchronizing;
 import io.paddock.server.zab.peer.Configuration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,16 +72,16 @@ final class RecoveryLog {
     }
 
     /** Returns the reasons that may prevent this server from finding a leader. */
-    List<String> obstacles() {
+    List<String> obstacles(EnsembleRole role) {
         List<String> obstacles = new ArrayList<>();
         others.stream().findFirst().ifPresent(server -> obstacles.add(difference(server) + ", so " + REMEDY));
         Ensemble recorded = recovery.get().awaitedVoters();
         RecoveryState state = recovery.get().state();
         if (recovery.get().isSuperseded()) {
-            obstacles.add("this server needs the data of the recovery in epoch "
-                    + state.recoveredEpoch()
-                    + ", so run paddock recover --join here if the member lists differ, or repeat the recovery if no leader is left"
-                    + (state.joined().recovery().exists() ? UNDO_JOIN : ""));
+            obstacles.add(missingData(
+                    state.recoveredEpoch(),
+                    state.joined().recovery().exists(),
+                    role instanceof Synchronizing || role instanceof Restoring));
         } else if (recorded != null) {
             obstacles.add("the voters were " + recorded.voters()
                     + " when this data was last served, so the first leader with the voters "
@@ -88,6 +91,20 @@ final class RecoveryLog {
                     + " (docs/runbooks/no-quorum.md)");
         }
         return obstacles;
+    }
+
+    /** Returns the runbook's next step for a server that lacks the recovered data. */
+    static String missingData(long epoch, boolean hasJoined, boolean isReceiving) {
+        String need = "this server needs the data of the recovery in epoch " + epoch;
+        if (isReceiving) {
+            return need + ", and is receiving it. Wait";
+        } else if (hasJoined) {
+            return need
+                    + ", and has joined. Wait for the data. If none arrives, follow docs/runbooks/no-quorum.md"
+                    + UNDO_JOIN;
+        }
+        return need + ". If that recovery is in progress or has a leader, run paddock recover --join here."
+                + " Otherwise follow docs/runbooks/no-quorum.md";
     }
 
     private String difference(OtherHistories.Server server) {

@@ -8,7 +8,7 @@ import io.paddock.server.zab.Looking;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +37,7 @@ final class RoleLog {
     private final FastElection election;
     private final List<String> quarantineFolders;
     private final BooleanSupplier hasShortenedLog;
-    private final Supplier<List<String>> recoveryObstacles;
+    private final Function<EnsembleRole, List<String>> recoveryObstacles;
     private final FlapDetector flaps = new FlapDetector();
     private List<String> differences = List.of();
     private long sinceNanos;
@@ -57,7 +57,7 @@ final class RoleLog {
             FastElection election,
             List<String> quarantineFolders,
             BooleanSupplier hasShortenedLog,
-            Supplier<List<String>> recoveryObstacles,
+            Function<EnsembleRole, List<String>> recoveryObstacles,
             long nowNanos) {
         this.recoveryObstacles = recoveryObstacles;
         this.hasShortenedLog = hasShortenedLog;
@@ -152,7 +152,7 @@ final class RoleLog {
         }
         checkedNanos = nowNanos;
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNanos - sinceNanos);
-        String recoveryText = String.join("; ", recoveryObstacles.get());
+        String recoveryText = String.join("; ", recoveryObstacles.apply(role));
         String electionText = role instanceof Looking ? obstacles(recoveryText.isEmpty()) : "";
         String obstacles = recoveryText + (recoveryText.isEmpty() || electionText.isEmpty() ? "" : "; ") + electionText;
         reason = "It has had no leader for " + seconds + " s and is " + role

@@ -22,7 +22,7 @@ class RoleLogTest {
     private static final Looking TOO_LATE = new Looking("discovery with leader 2 timed out", true);
 
     private final LogLines log = new LogLines(RoleLog.class);
-    private final RoleLog roleLog = new RoleLog(1, election(), List.of(), () -> false, List::of, 0);
+    private final RoleLog roleLog = new RoleLog(1, election(), List.of(), () -> false, _ -> List.of(), 0);
 
     @AfterEach
     void close() {
