@@ -99,7 +99,8 @@ final class ImportCheck {
         for (ExportedNode node = reader.next(); node != null; node = reader.next()) {
             String parent = Step.parentOf(node.path());
             if (previous == null ? !node.path().equals("/") : !Plan.contains(parent, previous)) {
-                throw new IOException(refusal + "the file lacks the parent of " + JsonFields.quote(node.path()));
+                throw new IOException(refusal + "the file lacks the parent of " + JsonFields.quote(node.path())
+                        + ". To remove a subtree, remove the lines of all its znodes");
             }
             previous = node.path();
         }

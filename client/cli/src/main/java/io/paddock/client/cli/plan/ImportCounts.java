@@ -101,7 +101,7 @@ final class ImportCounts {
         denied |= refusal.is(ErrorCode.NO_AUTH);
         lacksParent |= refusal.is(ErrorCode.NO_NODE) && !anyRefused;
         anyRefused = true;
-        fail(ErrorTexts.text(refusal));
+        fail(ErrorTexts.text(refusal) + (refusal.is(ErrorCode.NO_NODE) ? " (its parent is missing)" : ""));
     }
 
     void failAsChanged(String path) {

@@ -176,7 +176,7 @@ class MoveTest {
             assertThat(run("mv --persistent --resume /app /taken").err())
                     .contains("/taken/a already exists", "Nothing was changed.");
             assertThat(run("mv --persistent /app /no/parent").err())
-                    .contains("Node does not exist", "Nothing was changed.");
+                    .contains("Node does not exist", "(its parent is missing)", "Nothing was changed.");
             assertThat(run("mv --persistent --dry-run /app /no/parent").exitCode())
                     .isEqualTo(1);
             client.create(NewNode.ephemeral("/app/lock"));
