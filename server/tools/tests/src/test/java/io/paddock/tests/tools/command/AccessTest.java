@@ -16,6 +16,7 @@ import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,15 +205,25 @@ class AccessTest {
         }
     }
 
+    /** Waits for a change, because the previous policy can have the expected mode too. */
     private void install(String policy, String expected, int... ids) throws Exception {
         for (int id : ids) {
-            Files.writeString(folder.resolve(id + "/policy"), policy);
-        }
-        for (int id : ids) {
+            String before = policyLine(id);
+            // A server that read a half-written file would report a failed reload, which is a change too.
+            Path next = Files.writeString(folder.resolve(id + "/policy.next"), policy);
+            Files.move(next, folder.resolve(id + "/policy"), StandardCopyOption.ATOMIC_MOVE);
             Eventually.eventually(
                     PATIENCE,
-                    () -> assertThat(FourLetterWord.ask(ports.get(id), "peer")).contains(expected));
+                    () -> assertThat(policyLine(id)).isNotEqualTo(before).contains(expected));
         }
+    }
+
+    private String policyLine(int id) throws Exception {
+        return FourLetterWord.ask(ports.get(id), "peer")
+                .lines()
+                .filter(line -> line.startsWith("Access policy: "))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the exit code and the output. A space after a comma does not end an argument. */
