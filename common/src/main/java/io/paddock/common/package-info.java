@@ -4,6 +4,7 @@
  *
  * <p>Beside them stands what both do alike with their surroundings: {@link TextFile} reads what people write, {@link DnsCacheTtl}
  * finds servers that have moved, {@link PrivateFiles} creates files that only their owner can read.
+ * The imports of the shell and of the console share {@link InterimAcl}.
  *
  * <p>Everything here is an immutable value or has no state, but for the cache {@code KnownAcls}, which changes no
  * result; all may be used by any thread. <b>Uses:</b> nothing but the JDK.
