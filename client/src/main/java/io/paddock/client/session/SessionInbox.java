@@ -1,8 +1,7 @@
 package io.paddock.client.session;
 
 import io.paddock.common.ErrorCode;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ExecutorService;
 
 /**
  * Passes requests ({@link Call}s) and tasks from any thread to a session's I/O thread. If that thread has terminated, the calling thread
@@ -10,13 +9,13 @@ import java.util.concurrent.RejectedExecutionException;
  */
 final class SessionInbox {
 
-    private final Executor ioThread;
+    private final ExecutorService ioThread;
     private final Dispatcher dispatcher;
     private final SessionStatus status;
     private final SessionEnd sessionEnd;
     private final Outbox outbox = new Outbox();
 
-    SessionInbox(Executor ioThread, Dispatcher dispatcher, SessionStatus status, SessionEnd sessionEnd) {
+    SessionInbox(ExecutorService ioThread, Dispatcher dispatcher, SessionStatus status, SessionEnd sessionEnd) {
         this.ioThread = ioThread;
         this.dispatcher = dispatcher;
         this.status = status;
@@ -25,20 +24,12 @@ final class SessionInbox {
 
     void submit(Call<?> call) {
         if (outbox.push(call)) {
-            try {
-                ioThread.execute(this::acceptAll);
-            } catch (RejectedExecutionException e) {
-                failAllWithoutLoop();
-            }
+            TaskHandoff.execute(ioThread, this::acceptAll, this::failAllWithoutLoop);
         }
     }
 
     void execute(Runnable task) {
-        try {
-            ioThread.execute(task);
-        } catch (RejectedExecutionException e) {
-            runWithoutLoop(task);
-        }
+        TaskHandoff.execute(ioThread, task, () -> runWithoutLoop(task));
     }
 
     /** Passes the submitted calls to the dispatcher, or fails them if the session is over. Runs on the I/O thread. */
@@ -60,8 +51,8 @@ final class SessionInbox {
     }
 
     /**
-     * Runs a task on the calling thread, because the I/O thread has terminated. The I/O thread closed all started sessions before it
-     * terminated. If this session never started, it is closed here.
+     * Runs a task under this object's lock, because the I/O thread has shut down and no longer owns the session. That thread closed all
+     * started sessions first. If this session never started, it is closed here.
      */
     private synchronized void runWithoutLoop(Runnable task) {
         if (!status.isOver()) {
