@@ -162,8 +162,8 @@ STEPS = [
         "windows",
         f"{BUILD} && src-test/windows/check",
         ("src-test/windows/",),
-        programs=(("/usr/lib/wine/wine64", "wine64"),),
-        packages=("wine",),
+        programs=(("mmdebstrap", "mmdebstrap"),),
+        root=True,
     ),
     Step("packages-reproducible", "src-test/packages/reproducible", EVERYTHING, root=True),
     Step(
