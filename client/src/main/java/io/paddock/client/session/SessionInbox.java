@@ -4,7 +4,7 @@ import io.paddock.common.ErrorCode;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Passes requests ({@link Call}s) and tasks from any thread to a session's I/O thread. If that thread has terminated, the calling thread
+ * Passes requests ({@link Call}s) and tasks from any thread to a session's I/O thread. If that thread has shut down, the calling thread
  * fails the calls and runs the tasks itself, so that no future stays incomplete. Thread-safe, except for {@link #acceptAll}.
  */
 final class SessionInbox {
@@ -23,13 +23,26 @@ final class SessionInbox {
     }
 
     void submit(Call<?> call) {
-        if (outbox.push(call)) {
-            TaskHandoff.execute(ioThread, this::acceptAll, this::failAllWithoutLoop);
+        if (outbox.push(call) && !tryExecute(this::acceptAll)) {
+            failAllWithoutLoop();
         }
     }
 
     void execute(Runnable task) {
-        TaskHandoff.execute(ioThread, task, () -> runWithoutLoop(task));
+        if (!tryExecute(task)) {
+            runWithoutLoop(task);
+        }
+    }
+
+    /** The I/O thread runs its last tasks after the shutdown. Other threads then run tasks too, so it needs their lock. */
+    private boolean tryExecute(Runnable task) {
+        return TaskHandoff.tryExecute(ioThread, () -> {
+            if (ioThread.isShutdown()) {
+                runWithoutLoop(task);
+            } else {
+                task.run();
+            }
+        });
     }
 
     /** Passes the submitted calls to the dispatcher, or fails them if the session is over. Runs on the I/O thread. */
@@ -62,7 +75,8 @@ final class SessionInbox {
         task.run();
     }
 
-    private synchronized void failAllWithoutLoop() {
+    /** Takes no lock, because the application's stages may run here. */
+    private void failAllWithoutLoop() {
         for (Call<?> call = outbox.takeAll(); call != null; call = call.next) {
             var _ = call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the client is closed");
         }

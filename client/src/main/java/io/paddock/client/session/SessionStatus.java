@@ -190,7 +190,7 @@ final class SessionStatus {
     }
 
     /**
-     * Closes a session that never started, and notifies no listener. Called only after the I/O thread has terminated. The lock of
+     * Closes a session that never started, and notifies no listener. Called only after the I/O thread has shut down. The lock of
      * {@link SessionInbox} then protects this object.
      */
     void closeUnstarted() {

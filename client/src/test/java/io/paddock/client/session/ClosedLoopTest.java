@@ -59,7 +59,27 @@ class ClosedLoopTest {
         assertIsOver(client);
     }
 
+    @Test
+    void aCallThatIsQueuedBehindTheShutdownFailsOutsideTheIoThread() throws Exception {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        CompletableFuture<Boolean> failedOnIoThread = new CompletableFuture<>();
+        ClientLoop light = ClientLoop.openLight();
+        Client client = client(light);
+        light.executor().execute(released::join);
+        light.close();
+        CompletableFuture<?> question = client.exists("/a");
+        var _ = question.whenComplete((_, _) -> failedOnIoThread.complete(light.isCurrent()));
+        released.complete(null);
+        assertThat(failedOnIoThread.get(LIMIT_S, TimeUnit.SECONDS)).isFalse();
+        assertEnds(question);
+        assertIsOver(client);
+    }
+
     private Client client() {
+        return client(loop);
+    }
+
+    private Client client(ClientLoop loop) {
         return Client.builder("127.0.0.1:" + silentServer.getLocalPort())
                 .loop(loop)
                 .open();

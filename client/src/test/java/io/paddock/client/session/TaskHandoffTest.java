@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TaskHandoffTest {
 
     private final RacingLoop loop = new RacingLoop();
-    private final List<String> ran = new CopyOnWriteArrayList<>();
+    private final AtomicInteger runs = new AtomicInteger();
 
     @AfterEach
     void stopLoop() {
@@ -22,38 +21,44 @@ class TaskHandoffTest {
     }
 
     @Test
-    void aRunningLoopRunsOnlyTheTask() throws Exception {
-        handOff();
-        loop.submit(() -> {}).get();
+    void aRunningLoopRunsTheTask() {
+        assertThat(handOff()).isTrue();
         loop.terminate();
-        assertThat(ran).containsExactly("task");
+        assertThat(runs).hasValue(1);
     }
 
     @Test
-    void aTerminatedLoopRunsOnlyTheAlternative() {
+    void aTerminatedLoopRefusesTheTask() {
         loop.terminate();
-        handOff();
-        assertThat(ran).containsExactly("after shutdown");
+        assertThat(handOff()).isFalse();
+        assertThat(runs).hasValue(0);
     }
 
     @Test
-    void aLoopThatTerminatesDuringTheHandoffRunsOnlyTheAlternative() {
-        loop.terminateAfterNextCheck = true;
-        handOff();
-        assertThat(loop.isTerminated()).isTrue();
+    void aTaskThatNettyDropsCountsAsRefused() {
+        loop.terminateAtCheck = 1;
+        assertThat(handOff()).isFalse();
         assertThat(loop.pendingTasks()).as("the tasks that Netty has dropped").isOne();
-        assertThat(ran).containsExactly("after shutdown");
+        assertThat(runs).hasValue(0);
     }
 
-    private void handOff() {
-        TaskHandoff.execute(loop, () -> ran.add("task"), () -> ran.add("after shutdown"));
+    @Test
+    void aTaskThatRanJustBeforeTheShutdownDoesNotCountAsRefused() {
+        loop.terminateAtCheck = 2;
+        assertThat(handOff()).isTrue();
+        assertThat(loop.isTerminated()).isTrue();
+        assertThat(runs).hasValue(1);
     }
 
-    /** Netty's loop, which can terminate just after {@code execute} has checked its state. */
+    private boolean handOff() {
+        return TaskHandoff.tryExecute(loop, runs::incrementAndGet);
+    }
+
+    /** Netty's loop, which can terminate just after {@code execute} has checked its state. It checks before and after it adds the task. */
     private static final class RacingLoop extends SingleThreadIoEventLoop {
 
-        /** Used only by the test's thread. */
-        private boolean terminateAfterNextCheck;
+        /** Counts down the checks. Used only by the test's thread. */
+        private int terminateAtCheck;
 
         RacingLoop() {
             super(null, new DefaultThreadFactory("racing-loop", true), NioIoHandler.newFactory());
@@ -62,8 +67,7 @@ class TaskHandoffTest {
         @Override
         public boolean isShutdown() {
             boolean result = super.isShutdown();
-            if (!inEventLoop() && terminateAfterNextCheck) {
-                terminateAfterNextCheck = false;
+            if (!inEventLoop() && --terminateAtCheck == 0) {
                 terminate();
             }
             return result;
