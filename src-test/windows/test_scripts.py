@@ -27,7 +27,7 @@ from manual import ROOT
 VERSION = re.search(r"<version>(.*?)</version>", (ROOT / "pom.xml").read_text())[1]
 ZIP = ROOT / f"server/target/paddock-{VERSION}.zip"
 WORK = Path(os.environ["WINDOWS_WORK"])
-DRIVE = WORK / "wine/drive_c"
+DRIVE = WORK / "wine-10/drive_c"
 TESTS = DRIVE / "R&D tools (x86)"
 WINE = "/usr/lib/wine/wine64"
 LIMIT_S = 180
@@ -53,7 +53,7 @@ def require(condition, message: str) -> None:
 
 def install() -> None:
     require(ZIP.exists(), f"there is no {ZIP}. Run: ./mvnw -DskipTests -pl server -am package")
-    jdk, link = WORK / "jdk/Library/lib/jvm", DRIVE / "Program Files/jdk"
+    jdk, link = WORK / "jdk-25/Library/lib/jvm", DRIVE / "Program Files/jdk"
     if not link.exists():
         subprocess.run([WINE, "wineboot", "--init"], env=ENVIRONMENT, check=True)
         subprocess.run([WINE, "winecfg", "-v", "win10"], env=ENVIRONMENT, check=True)
