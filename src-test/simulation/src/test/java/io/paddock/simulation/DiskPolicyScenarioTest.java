@@ -243,6 +243,33 @@ class DiskPolicyScenarioTest {
         requireCreateSucceeds();
     }
 
+    /** While a start needs three logs, a write reopens the log that a compaction has just closed. */
+    @Test
+    void deletesReturnTheSpaceOfAThirdLog() {
+        startOneServer(RETAIN);
+        write(OVERWRITE, KB);
+        write(LEAK, 500 * KB);
+        stage.pass(2_000);
+        disk.leaveFree(450 * KB); // No snapshot fits.
+        awaitLevel(NO_GROWTH);
+        for (int rolls = 0; rolls < 2; rolls++) {
+            server.storage().log().roll();
+            write(OVERWRITE, KB);
+        }
+        writeUntilRefused(OVERWRITE);
+        pause();
+        assertThat(server.storage().files())
+                .filteredOn(name -> name.startsWith("log."))
+                .hasSize(3);
+
+        ClientSession client = clients.connect(1);
+        disk.slowDownSnapshotThread(600);
+        disk.beforeCompaction(() -> clients.world().agenda().after(100, () -> client.send(failingDeletes(1))));
+        deleteAll();
+        disk.removeForeignFile();
+        stage.await("most of the disk is free", () -> disk.freeBytes() > DISK_BYTES * 3 / 4);
+    }
+
     @Test
     void aBurstOfWritesIsRefusedBeforeItFillsTheDisk() {
         startOneServer(0);

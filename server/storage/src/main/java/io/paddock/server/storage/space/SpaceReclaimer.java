@@ -71,6 +71,13 @@ final class SpaceReclaimer {
      */
     private long shortageSnapshotBytes;
 
+    /**
+     * True if a compaction after the tree has shrunk could not remove its log, and so gets a second attempt. That happens while a start
+     * needs three logs, because the next write then reopens the closed log. It also happens if the wait for the commit times out. There is
+     * no third attempt, because continuous writes always leave some log.
+     */
+    private boolean repeatsCompaction;
+
     // The state at the start of the last run.
     private long requestedMs = Long.MIN_VALUE;
     private long requestedBytes;
@@ -244,7 +251,10 @@ final class SpaceReclaimer {
         if (phase == Phase.SECOND_PURGE) {
             space.endCompaction();
             freedAtBytes = compactedAtBytes;
-            shortageSnapshotBytes = keepsOne ? compactedSnapshotBytes : shortageSnapshotBytes;
+            repeatsCompaction = keepsOne && !repeatsCompaction && gainBytes(files) >= marginBytes() / 2;
+            if (keepsOne && !repeatsCompaction) {
+                shortageSnapshotBytes = compactedSnapshotBytes;
+            }
         } else if (hadToFree && hasShrunk() && gainBytes(files) < marginBytes() / 2) {
             shortageSnapshotBytes = space.snapshotBytes();
         }
