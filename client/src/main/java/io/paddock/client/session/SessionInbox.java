@@ -34,7 +34,7 @@ final class SessionInbox {
         }
     }
 
-    /** The I/O thread runs its last tasks after the shutdown. Other threads then run tasks too, so it needs their lock. */
+    /** After the shutdown, calling threads also run tasks. So the I/O thread must take this object's lock for its last tasks. */
     private boolean tryExecute(Runnable task) {
         return TaskHandoff.tryExecute(ioThread, () -> {
             if (ioThread.isShutdown()) {

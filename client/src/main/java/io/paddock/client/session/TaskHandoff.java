@@ -5,7 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Passes a task to an I/O thread that may shut down at the same moment. Netty does not always reject such a task. It checks its state
+ * Passes a task to an I/O thread that may shut down at the same moment. Netty does not always reject such a task. Netty checks its state
  * before it adds the task, and its queue cannot remove a task again. So a loop that terminates between these two steps drops the task.
  */
 final class TaskHandoff {

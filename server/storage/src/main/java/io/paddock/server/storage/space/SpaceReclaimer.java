@@ -72,8 +72,8 @@ final class SpaceReclaimer {
     private long shortageSnapshotBytes;
 
     /**
-     * True if a compaction after the tree has shrunk could not remove its log, and so gets a second attempt. That happens while a start
-     * needs three logs, because the next write then reopens the closed log. It also happens if the wait for the commit times out. There is
+     * True if a compaction after the tree has shrunk could not remove its log, and so gets a second attempt. The log remains if recovery
+     * needs 3 logs, because the next write then reopens the closed log. The log also remains if the wait for the commit times out. There is
      * no third attempt, because continuous writes always leave some log.
      */
     private boolean repeatsCompaction;
@@ -163,6 +163,7 @@ final class SpaceReclaimer {
         if (usage.level() != DiskLevel.NORMAL) {
             shortageSnapshotBytes = Math.max(shortageSnapshotBytes, space.snapshotBytes());
         }
+        repeatsCompaction &= hasShrunk();
         boolean wanted = usage.data().low()
                 || usage.log().low()
                 || refusedLeaderData
@@ -251,7 +252,8 @@ final class SpaceReclaimer {
         if (phase == Phase.SECOND_PURGE) {
             space.endCompaction();
             freedAtBytes = compactedAtBytes;
-            repeatsCompaction = keepsOne && !repeatsCompaction && gainBytes(files) >= marginBytes() / 2;
+            boolean logRemains = retain > 0 && gainBytes(files) >= marginBytes() / 2;
+            repeatsCompaction = keepsOne && logRemains && !repeatsCompaction;
             if (keepsOne && !repeatsCompaction) {
                 shortageSnapshotBytes = compactedSnapshotBytes;
             }
