@@ -221,7 +221,7 @@ STEPS = [
     ),
     Step(
         "fault-matrix",
-        "./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/fault-matrix",
+        "./mvnw -B -q -DskipTests -pl src-test/benchmarks -am package && src-test/benchmarks/fault-matrix --parallel 16 --stagger-ms 4500",
         BENCHMARKS,
         occasions=("release",),
         own_machine=True,
