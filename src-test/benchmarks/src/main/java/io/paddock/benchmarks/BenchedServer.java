@@ -161,7 +161,7 @@ public final class BenchedServer implements AutoCloseable {
         Path file = directory.resolve("zoo.cfg");
         List<String> jvm = new ArrayList<>();
         jvm.add("-Xmx" + options.heap());
-        jvm.add("-XX:-UseDynamicNumberOfCompilerThreads"); // CompilerTime cannot count a thread that has exited.
+        jvm.add("-XX:-UseDynamicNumberOfCompilerThreads"); // ThreadTimes cannot count a thread that has exited.
         jvm.addAll(options.jvm());
         if (contender == Contender.OTHER) {
             jvm.addAll(options.otherJvm());

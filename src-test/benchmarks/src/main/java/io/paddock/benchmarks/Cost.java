@@ -14,14 +14,17 @@ record Cost(long nanos, long cpuNanos, long compilerNanos, double pausedMillis, 
 
     static Cost soFar(List<BenchedServer> processes) throws IOException {
         long cpuNanos = 0;
-        long compilerNanos = 0;
+        long compilerNanos = threadTimes(processes).compilerNanos();
         double pausedMillis = 0;
         for (BenchedServer process : processes) {
             cpuNanos += process.cpuNanos();
-            compilerNanos += CompilerTime.of(process.pid());
             pausedMillis += process.pausedMillis();
         }
         return new Cost(System.nanoTime(), cpuNanos, compilerNanos, pausedMillis, stolenSoFar());
+    }
+
+    static ThreadTimes threadTimes(List<BenchedServer> processes) throws IOException {
+        return ThreadTimes.of(processes.stream().map(BenchedServer::pid).toList());
     }
 
     /** What the host of a virtual machine has given to others; 0 where the system does not tell. */

@@ -58,6 +58,12 @@ final class Encryption {
         return port;
     }
 
+    /** Makes the servers of an ensemble use TLS between them. */
+    void configure(BenchedEnsemble ensemble) {
+        ensemble.config("sslQuorum", "true");
+        server.forEach((key, value) -> ensemble.config(key.replace("ssl.", "ssl.quorum."), value));
+    }
+
     TlsContext client() {
         return client;
     }

@@ -4,6 +4,7 @@ import io.paddock.benchmarks.load.Churn;
 import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.PingingSessions;
 import io.paddock.benchmarks.load.RecipeLoad;
+import io.paddock.benchmarks.load.Watchers;
 import io.paddock.benchmarks.load.Work;
 import java.util.SplittableRandom;
 import java.util.function.LongToIntFunction;
@@ -59,6 +60,12 @@ final class Loads {
     static Traffic.Load contendedLock(int clients) {
         String lock = TrafficServers.PATHS.leaf(0);
         return (targets, nanos) -> RecipeLoad.run(targets, clients, client -> new LockRecipe(lock), nanos);
+    }
+
+    /** One change at a time notifies so many sessions. */
+    static Traffic.Load persistentWatchers(int sessions) {
+        String path = TrafficServers.PATHS.leaf(1);
+        return (targets, nanos) -> Watchers.run(targets.getFirst(), path, sessions, nanos);
     }
 
     /** So many clients at a time connect, create an ephemeral and close their session. */

@@ -2,17 +2,20 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
+import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.PingingSessions;
+import io.paddock.benchmarks.load.Work;
 import io.paddock.testsupport.FourLetterWord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Pauses or kills the leader. Each round has a new ensemble, because an outage may change a
+ * Pauses or kills a server. Each round has a new ensemble, because an outage may change a
  * server's later behaviour.
  */
 final class Outages implements Workload {
@@ -24,6 +27,7 @@ final class Outages implements Workload {
     private static final Duration PAUSE = Duration.ofMillis(1_600);
     private static final Duration PAUSE_PERIOD = Duration.ofSeconds(5);
     private static final int PAUSES = 8;
+    private static final int MISSED_WRITES = 50_000;
     private static final byte[] WRITE = Frames.setData("/", new byte[1]);
 
     @FunctionalInterface
@@ -42,6 +46,7 @@ final class Outages implements Workload {
     static List<Workload> all() {
         return List.of(
                 new Outages("first-failover", Outages::firstFailover),
+                new Outages("follower-returns", Outages::followerReturns),
                 new Outages("many-sessions-failover", Outages::failoversWithManySessions),
                 new Outages("recurring-pauses", Outages::recurringPauses));
     }
@@ -76,6 +81,31 @@ final class Outages implements Workload {
             leader.signal("KILL");
             trial.time("first write after SIGKILL", () -> write(client, follower));
         }
+    }
+
+    /** The first return follows no write, so it shows how much of the second one is the server's start. */
+    private static void followerReturns(BenchedEnsemble ensemble, Trial trial) throws IOException {
+        ensemble.start();
+        BenchedServer leader = ensemble.leader();
+        BenchedServer follower = ensemble.follower();
+        TrafficServers.fill(leader, TrafficServers.PATHS);
+        timeReturn(follower, "return after no write", trial, () -> {});
+        timeReturn(follower, String.format("return after %,d writes", MISSED_WRITES), trial, () -> {
+            Work writes = Requests.setData();
+            AtomicInteger left = new AtomicInteger(MISSED_WRITES);
+            try (Loader loader = Loader.connect(leader.port(), 10)) {
+                loader.finish(connection -> left.getAndDecrement() > 0 ? writes.next(connection) : null, 50);
+            }
+        });
+    }
+
+    private static void timeReturn(BenchedServer server, String what, Trial trial, Trial.Step whileDown)
+            throws IOException {
+        server.stop();
+        whileDown.take();
+        waitUntil(after(PEACE));
+        server.launch();
+        trial.note(what + ", ms", server.awaitServed() / 1e6);
     }
 
     private static void failoversWithManySessions(BenchedEnsemble ensemble, Trial trial) throws IOException {

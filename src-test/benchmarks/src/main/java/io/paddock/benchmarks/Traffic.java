@@ -77,13 +77,17 @@ final class Traffic implements Workload {
             OtherProcesses others = OtherProcesses.outsideBenchmark();
             long waitingBefore = waitingCpuNanos(servers.processes(contender));
             Cost before = Cost.soFar(servers.processes(contender));
+            ThreadTimes threads = Cost.threadTimes(servers.processes(contender));
             LoadResult result = load.run(targets, roundNanos);
+            long serialNanos = Cost.threadTimes(servers.processes(contender)).serialNanosSince(threads);
             Cost cost = Cost.soFar(servers.processes(contender)).since(before);
             costs.merge(contender, cost, Cost::plus);
             values.put("operations/s", result.perSecond());
             values.put("server CPU, us/operation", cost.cpuNanos() / 1e3 / result.operations());
             values.put("of it compilers, %", 100 * Math.max(0, cost.compilerShare()));
             values.put("compilers, CPU ms", cost.compilerNanos() / 1e6);
+            values.put(
+                    "estimated ceiling, operations/s", serialNanos > 0 ? 1e9 * result.operations() / serialNanos : 0);
             values.put("median latency, us", result.latencyMicros(50));
             values.put("p99 latency, us", result.latencyMicros(99));
             values.put("p999 latency, us", result.latencyMicros(99.9));

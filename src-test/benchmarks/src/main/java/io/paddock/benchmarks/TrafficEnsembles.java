@@ -11,6 +11,8 @@ final class TrafficEnsembles implements AutoCloseable {
     /** The compilers of three virtual machines share the processors with the load. */
     private static final long WARM_NANOS = 12_000_000_000L;
 
+    private static final boolean QUORUM_TLS = Boolean.getBoolean("paddock.quorumTls");
+
     /** The servers that the clients connect to. */
     enum ClientPlacement {
         LEADER,
@@ -50,6 +52,9 @@ final class TrafficEnsembles implements AutoCloseable {
         if (ensemble == null) {
             ensemble = new BenchedEnsemble(contender, options);
             ensembles.put(contender, ensemble);
+            if (QUORUM_TLS) {
+                new Encryption(ensemble.members().getFirst().directory()).configure(ensemble);
+            }
             ensemble.start();
             TrafficServers.fill(ensemble.leader(), TrafficServers.PATHS);
             TrafficServers.warm(ensemble.targets(), Math.min(WARM_NANOS, options.warmNanos()));

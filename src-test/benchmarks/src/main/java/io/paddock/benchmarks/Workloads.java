@@ -31,6 +31,7 @@ final class Workloads {
                 new Traffic(servers, "half-load", Loads.openLoop(Requests::mixed, 50, HALF_LOAD)),
                 new Traffic(servers, "reads-at-half-load", Loads.readsAmongWrites(50, HALF_LOAD)),
                 new Traffic(servers, "short-sessions", Loads.churn(20)),
+                new Traffic(servers, "watchers-2000", Loads.persistentWatchers(2_000)),
                 // The next four leave a larger tree, so they come last on these servers.
                 new Traffic(servers, "set1KB", () -> Requests.setData(1024), 50, 16),
                 new Traffic(servers, "get100KB-" + LargeValueLoads.CONNECTIONS + "x1", LargeValueLoads.reads()),
@@ -59,6 +60,7 @@ final class Workloads {
                 new Traffic(leader, "three-leader-setData", Requests::setData, 1, 1),
                 new Traffic(follower, "three-follower-setData", Requests::setData, 50, 1),
                 new Traffic(ensembles.through(ClientPlacement.ALL), "many-sessions-setData-50x16", besideIdleSessions),
+                new Traffic(leader, "three-leader-set100KB", LargeValueLoads::setData, LargeValueLoads.CONNECTIONS, 1),
                 new OrdinaryDay("three-ordinary-day", true),
                 new FirstMinute("three-first-minute", true, Loads.closedLoop(Requests::setData, 48, 8)));
     }

@@ -4,6 +4,8 @@ import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.Create;
@@ -69,6 +71,10 @@ public final class Frames {
 
     public static byte[] watchData(String path) {
         return request(new GetData(Path.of(path), true));
+    }
+
+    static byte[] addPersistentWatch(String path) {
+        return request(new AddWatch(Path.of(path), AddWatchMode.PERSISTENT));
     }
 
     public static byte[] delete(String path) {

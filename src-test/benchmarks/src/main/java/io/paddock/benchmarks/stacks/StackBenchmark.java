@@ -3,11 +3,11 @@ package io.paddock.benchmarks.stacks;
 import static io.paddock.benchmarks.Figure.number;
 
 import io.paddock.benchmarks.ClassArchive;
-import io.paddock.benchmarks.CompilerTime;
 import io.paddock.benchmarks.Contender;
 import io.paddock.benchmarks.Options;
 import io.paddock.benchmarks.ServerBenchmark;
 import io.paddock.benchmarks.Surroundings;
+import io.paddock.benchmarks.ThreadTimes;
 import io.paddock.benchmarks.stacks.Row.Job;
 import io.paddock.benchmarks.stacks.Row.Load;
 import io.paddock.benchmarks.stacks.Row.Step;
@@ -120,9 +120,9 @@ public final class StackBenchmark {
 
     /** Counts all three JVMs, because any compiler takes a core from the measured stack. */
     private long compilerNanos() throws IOException {
-        return CompilerTime.of(ProcessHandle.current().pid())
-                + CompilerTime.of(paddock.server.pid())
-                + (zookeeper.equals(paddock) ? 0 : CompilerTime.of(zookeeper.server.pid()));
+        // Both stacks may use the same server. Its threads still count once.
+        return ThreadTimes.of(List.of(ProcessHandle.current().pid(), paddock.server.pid(), zookeeper.server.pid()))
+                .compilerNanos();
     }
 
     private StackBenchmark(Options options, Stack paddock, Stack zookeeper, FsyncProbe probe) {
