@@ -8,6 +8,7 @@ import io.paddock.server.journal.ServerEvent.Paused;
 import io.paddock.server.journal.ServerEvent.Serving;
 import io.paddock.server.journal.ServerEvent.Started;
 import io.paddock.server.journal.ServerEvent.Stopped;
+import io.paddock.server.journal.SessionEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -50,28 +51,40 @@ final class Timeline {
         long previousMs = Excerpt.NEVER;
         for (JournalEvent event : excerpt().events()) {
             long nowMs = timeOf(event);
-            if (event instanceof Paused pause) {
-                outages.add(new Outage(Trouble.PAUSE, spanOf(pause)));
-                if (pause.isOfProcess()) {
-                    processPauses.add(spanOf(pause));
+            switch (event) {
+                case Paused pause -> addPause(pause);
+                case Started _ -> {
+                    if (current == null) {
+                        current = Trouble.DOWN;
+                        sinceMs = Math.min(previousMs, nowMs);
+                    }
                 }
-                if (pause.isOfProcess() || pause.thread().equals(Paused.REPLICA)) {
-                    clockStops.add(spanOf(pause));
+                case Stopped _, LeaderLost _ -> {
+                    if (current != Trouble.DOWN) {
+                        addOutage(current, sinceMs, nowMs);
+                        current = event instanceof Stopped ? Trouble.DOWN : Trouble.NO_LEADER;
+                        sinceMs = nowMs;
+                    }
                 }
-            } else if (event instanceof Started && current == null) {
-                current = Trouble.DOWN;
-                sinceMs = Math.min(previousMs, nowMs);
-            } else if (current != Trouble.DOWN && (event instanceof Stopped || event instanceof LeaderLost)) {
-                addOutage(current, sinceMs, nowMs);
-                current = event instanceof Stopped ? Trouble.DOWN : Trouble.NO_LEADER;
-                sinceMs = nowMs;
-            } else if (event instanceof Serving) {
-                addOutage(current, sinceMs, nowMs);
-                current = null;
+                case Serving _ -> {
+                    addOutage(current, sinceMs, nowMs);
+                    current = null;
+                }
+                case Dropped _, SessionEvent _ -> {}
             }
             previousMs = nowMs;
         }
         addOutage(current, sinceMs, shifted(excerpt().live().sentMs()));
+    }
+
+    private void addPause(Paused pause) {
+        outages.add(new Outage(Trouble.PAUSE, spanOf(pause)));
+        if (pause.isOfProcess()) {
+            processPauses.add(spanOf(pause));
+        }
+        if (pause.isOfProcess() || pause.thread().equals(Paused.REPLICA)) {
+            clockStops.add(spanOf(pause));
+        }
     }
 
     private void addOutage(Trouble trouble, long fromMs, long toMs) {

@@ -242,9 +242,16 @@ public final class HistorySearch {
     }
 
     private static int versionOf(Txn txn) {
-        if (txn instanceof Txn.SetData set) {
-            return set.version();
-        }
-        return txn instanceof Txn.SetAcl set ? set.aversion() : 0;
+        return switch (txn) {
+            case Txn.SetData set -> set.version();
+            case Txn.SetAcl set -> set.aversion();
+            case Txn.Create _,
+                    Txn.Delete _,
+                    Txn.Multi _,
+                    Txn.Check _,
+                    Txn.CreateSession _,
+                    Txn.CloseSession _,
+                    Txn.Failure _ -> 0;
+        };
     }
 }

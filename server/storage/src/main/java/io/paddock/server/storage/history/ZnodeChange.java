@@ -92,12 +92,14 @@ public record ZnodeChange(
 
         /** Returns the state that a transaction writes. */
         static State of(Txn txn, long valueBytesMax) {
-            if (txn instanceof Txn.Create create) {
-                return new State(Value.of(create.value(), valueBytesMax), orOpen(create.acl()), Mode.of(create));
-            } else if (txn instanceof Txn.SetData set) {
-                return new State(Value.of(set.value(), valueBytesMax), null, null);
-            }
-            return txn instanceof Txn.SetAcl set ? new State(null, orOpen(set.acl()), null) : NONE;
+            return switch (txn) {
+                case Txn.Create create ->
+                    new State(Value.of(create.value(), valueBytesMax), orOpen(create.acl()), Mode.of(create));
+                case Txn.SetData set -> new State(Value.of(set.value(), valueBytesMax), null, null);
+                case Txn.SetAcl set -> new State(null, orOpen(set.acl()), null);
+                case Txn.Delete _, Txn.Multi _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Failure _ ->
+                    NONE;
+            };
         }
 
         private static List<Acl> orOpen(List<Acl> acl) {
@@ -115,12 +117,14 @@ public record ZnodeChange(
 
     /** Returns the path of a transaction that is one {@link Operation}. */
     static Path pathOf(Txn txn) {
-        if (txn instanceof Txn.Create create) {
-            return create.path();
-        } else if (txn instanceof Txn.SetData set) {
-            return set.path();
-        }
-        return txn instanceof Txn.SetAcl set ? set.path() : ((Txn.Delete) txn).path();
+        return switch (txn) {
+            case Txn.Create create -> create.path();
+            case Txn.SetData set -> set.path();
+            case Txn.SetAcl set -> set.path();
+            case Txn.Delete delete -> delete.path();
+            case Txn.Multi _, Txn.Check _, Txn.CreateSession _, Txn.CloseSession _, Txn.Failure _ ->
+                throw new IllegalArgumentException(txn.type() + " is not a change of one znode");
+        };
     }
 
     ZnodeChange withBefore(State state) {
