@@ -392,6 +392,8 @@ class DiskPolicyScenarioTest {
     void deletesThatKeepFailingAreRefusedWithoutATransaction() {
         startOneServer(0);
         reachTheFloor();
+        stage.await(
+                "the event loops know the level", () -> server.process().space().allowsOnlyDeletes());
         ClientSession client = clients.connect(1);
         List<Integer> errors = new ArrayList<>();
         for (int i = 1; i <= 2_000; i++) {

@@ -97,12 +97,16 @@ class GraceScenarioTest {
         requireNoTrustAtExpiry(client);
     }
 
+    /** Expiry is rounded up to a tick, which can hide a missing wait. So the failure comes at three points of a tick. */
     @Test
     void aSuccessorWaitsForTheGracePeriod() {
-        start(3, 0, Variant.USUAL);
-        ClientSession client = busyClientAt(3);
-        stage.isolate(3);
-        requireNoTrustAtExpiry(client);
+        for (long delayMs : List.of(0L, 700L, 1_400L)) {
+            start(3, 0, Variant.USUAL);
+            ClientSession client = busyClientAt(3);
+            stage.pass(delayMs);
+            stage.isolate(3);
+            requireNoTrustAtExpiry(client);
+        }
     }
 
     @Test

@@ -119,12 +119,14 @@ class GrayScenarioTest {
         start(3, 0);
         clients.network().stallQuorumPort(3);
         clients.network().cut(1, 2);
+        EnsembleRole following = stage.peer(2).replicaRole();
         stage.peer(3).pause(1_880);
         stage.pass(1_500);
         clients.network().mendWithBackoff(0);
         stage.pass(1_500);
         stage.mend();
         stage.pass(1_000);
+        assertThat(stage.peer(2).replicaRole()).isSameAs(following);
         assertThat(leaders()).isEqualTo(1);
     }
 
@@ -134,8 +136,10 @@ class GrayScenarioTest {
         clients.hangDisks(5_000, 1);
         clients.connect(2).send(set(A));
         stage.pass(100);
+        EnsembleRole following = stage.peer(2).replicaRole();
         stage.peer(3).pause(2_000);
         stage.pass(8_000);
+        assertThat(stage.peer(2).replicaRole()).isSameAs(following);
         assertThat(leaders()).isEqualTo(1);
     }
 

@@ -40,6 +40,7 @@ final class Scenarios {
             AbandonedRecoveryScenarioTest.class,
             RestoreScenarioTest.class,
             SilenceScenarioTest.class,
+            IdleScenarioTest.class,
             GrayScenarioTest.class,
             SessionScenarioTest.class,
             ClientScenarioTest.class,

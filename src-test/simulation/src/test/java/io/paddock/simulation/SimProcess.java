@@ -95,6 +95,7 @@ final class SimProcess implements PeerWorld {
     private final FastElection election;
     private final Replica replica;
     private final ReplicaDriver driver;
+    private final IdleTicks idleTicks;
     private final ArrayDeque<ReplicaInput> inputs = new ArrayDeque<>();
     /** The histories that end with the proposals which the driver has not handed to the log yet. */
     private final ArrayDeque<GhostNode> unlogged = new ArrayDeque<>();
@@ -155,6 +156,7 @@ final class SimProcess implements PeerWorld {
     private long sentFromLog;
 
     private long sentParts;
+    private long steps;
 
     SimProcess(
             SimPeer peer,
@@ -217,6 +219,7 @@ final class SimProcess implements PeerWorld {
                 world.variant().oracle(sid));
         Host host = new Host();
         this.driver = new ReplicaDriver(tickMs, TICK_INTERVAL_MS, peer.longReaders(), host, host);
+        this.idleTicks = new IdleTicks(driver, world.skipsIdleTicks());
         this.replica = peer.isStandalone()
                 ? Replica.standalone(
                         state.tree(), acls, prepare, options, this::append, ReplicaListener.NONE, beginning)
@@ -298,10 +301,19 @@ final class SimProcess implements PeerWorld {
 
     /** Runs a step now, and again whenever a tick is due. */
     void tick() {
-        runSteps();
-        if (peer.isUp()) {
-            peer.afterwards(Math.max(1, (long) ((driver.nextTickMs() - clock.localMs()) / clock.rate())), this::tick);
+        if (!idleTicks.isAsleep(clock.localMs())) {
+            runSteps();
         }
+        if (peer.isUp()) {
+            // An input can end a sleep at any time, and its tick is then due within the interval.
+            long waitMs = Math.min(idleTicks.dueMs() - clock.localMs(), TICK_INTERVAL_MS);
+            peer.afterwards(Math.max(1, (long) (waitMs / clock.rate())), this::tick);
+        }
+    }
+
+    /** Returns the number of steps so far. Each one wakes the replica thread. */
+    long steps() {
+        return steps;
     }
 
     /** During faults the replica is sometimes late, so that one step takes several inputs. */
@@ -331,10 +343,13 @@ final class SimProcess implements PeerWorld {
         Applied before = replica.tail();
         boolean led = leads();
         long nowMs = world.agenda().nowMs();
-        resumedMs = nowMs - lastStepMs > 2 * TICK_INTERVAL_MS ? nowMs : resumedMs;
+        boolean hasSlept = idleTicks.isAsleep(clock.localMs() - TICK_INTERVAL_MS);
+        resumedMs = nowMs - lastStepMs > 2 * TICK_INTERVAL_MS && !hasSlept ? nowMs : resumedMs;
         servedMs = replica.serves() && !isCutOff() ? nowMs : servedMs;
         lastStepMs = nowMs;
+        steps++;
         long tickMs = driver.nextTickMs();
+        idleTicks.beforeStep(!inputs.isEmpty(), clock.localMs());
         try {
             driver.step(inputs::poll, clock.localMs(), clock.localMs(), clock.wallMs());
         } catch (LeftHistory left) {
@@ -367,6 +382,10 @@ final class SimProcess implements PeerWorld {
             clientPort.periods().afterStep(replica, clock.localMs());
             clientPort.maintenance().afterStep(driver.isStopped());
         }
+        if (isCutOff()) {
+            idleTicks.onEffect(peer, "the loss of its quorum");
+        }
+        idleTicks.afterStep(clock.localMs());
     }
 
     /** Ends a step in which the server has found that its data is of another ensemble. */
@@ -384,6 +403,7 @@ final class SimProcess implements PeerWorld {
 
         @Override
         public void wakeClientLoops() {
+            idleTicks.onEffect(peer, "a message to a client");
             if (clientPort != null) {
                 clientPort.onApplied(replica.tail());
             }
@@ -539,6 +559,7 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void send(long link, QuorumPacket packet) {
+        idleTicks.onEffect(peer, packet);
         if (closed.contains(link)) {
             return;
         } else if (packet.type() == PacketType.FOLLOWER_INFO && skipsLog()) {
@@ -626,6 +647,7 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void unlink(long link, String why) {
+        idleTicks.onEffect(peer, why);
         if (IMPOSSIBLE.matcher(why).matches() && !(world.network().otherEnd(sid, link) instanceof Stranger)) {
             throw new Broken("S15", peer + " does not understand another of ours: " + why);
         }
@@ -638,11 +660,13 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void catchUp(long link) {
+        idleTicks.onEffect(peer, "a suspicion");
         peer.afterwards(1, () -> peer.deliver(() -> replica.participation().onCaughtUp(link)));
     }
 
     @Override
     public void append(Proposal proposal) {
+        idleTicks.onEffect(peer, proposal);
         if (storage.policy() != null) {
             storage.policy().learnerSpace().onAppended(proposal.bytes());
         }
@@ -792,6 +816,7 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void notify(long to, Notification notification) {
+        idleTicks.onEffect(peer, notification);
         heardVotes.says(notification);
         if (peer.serves() && notification.vote().peerEpoch() != servedEpoch()) {
             throw new Broken("S8", peer + " serves in epoch " + servedEpoch() + " and says " + notification);
@@ -809,6 +834,7 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void transition(EnsembleRole from, EnsembleRole to) {
+        idleTicks.onEffect(peer, to);
         trace(() -> from + " -> " + to + (to instanceof Looking looking ? ": " + looking.why() : ""));
         if (from instanceof Looking looking) {
             heardVotes.decides(peer, to, looking.appointed());

@@ -7,7 +7,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** What the parts of a simulation share. */
+/**
+ * What the parts of a simulation share.
+ *
+ * @param skipsIdleTicks see {@link IdleTicks}
+ */
 record SimWorld(
         Agenda agenda,
         Trace trace,
@@ -20,7 +24,8 @@ record SimWorld(
         ZabOptions zabOptions,
         int recentMax,
         long recentBytesMax,
-        long recentBytesMost) {
+        long recentBytesMost,
+        boolean skipsIdleTicks) {
 
     /** The default of {@code minSessionTimeout}. */
     int sessionTimeoutMsMin() {

@@ -77,7 +77,8 @@ final class Simulation {
                 drawn.zab(),
                 drawn.recentMax(),
                 drawn.recentBytesMax(),
-                drawn.recentBytesMost());
+                drawn.recentBytesMost(),
+                IdleTicks.areSkippedWith(seed));
         for (long sid = 1; sid <= ensemble.peers().size() + joiners; sid++) {
             peers.put(sid, new SimPeer(sid, world, luck.fork()));
         }

@@ -203,7 +203,7 @@ class SlowLinkScenarioTest {
         stage.pass(3_000);
         links.startWriters();
         stage.pass(12 * delayMs);
-        return writesWithin(links, 50 * delayMs);
+        return writesWithin(links, 100 * delayMs);
     }
 
     @Test

@@ -168,7 +168,7 @@ final class ConnectionHold {
     }
 
     /** While the leader keeps confirming activity reports, a session can expire only if its own client is inactive. */
-    private boolean mayBeCutOff(EnsembleRole role) {
+    boolean mayBeCutOff(EnsembleRole role) {
         return isActive() || cutOff || role.areReportsOverdue();
     }
 

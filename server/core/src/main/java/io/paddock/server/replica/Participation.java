@@ -93,6 +93,17 @@ public final class Participation {
         recovery.onTick(role(), nowMs(), this::send, world);
     }
 
+    /** See {@link Replica#idleMs}. */
+    long idleMs() {
+        return failover.suspectsLeader() ? 0 : Math.min(role().idleMs(nowMs()), recovery.idleMs(nowMs()));
+    }
+
+    /** See {@link Replica#onIdleUntil}. */
+    void onIdleUntil(long ms) {
+        fsync.onIdle(ms);
+        failover.onLeaderWorks(ms);
+    }
+
     /**
      * Returns the members whose history differs from this server's history because of a {@code paddock recover}. See
      * {@link OtherHistories}.

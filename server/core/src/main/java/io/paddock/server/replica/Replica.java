@@ -260,6 +260,31 @@ public final class Replica {
         }
     }
 
+    /**
+     * Call after a tick. Returns for how many ms further ticks would have no effect if no event arrives. The result is 0 or less unless this
+     * server is serving and has no work. Each component that acts in {@link #onTick} must limit the result.
+     *
+     * <p>A standalone server never skips its ticks. They are rare anyway, and other threads run its steps while the replica thread sleeps.
+     */
+    long idleMs() {
+        boolean hasWork = stopping
+                || !history.atRest()
+                || history.hasUnapplied()
+                || hold.mayBeCutOff(role())
+                || clients.pending().unsent() > 0;
+        if (hasWork || world instanceof StandaloneWorld) {
+            return 0;
+        }
+        return Math.min(
+                participation.idleMs(),
+                Math.min(clients.serving().idleMs(), clients.locals().idleMs()));
+    }
+
+    /** Called before the first event after a sleep. Records what the skipped ticks would have observed until that time. */
+    void onIdleUntil(long memberMs) {
+        participation.onIdleUntil(memberMs);
+    }
+
     /** Handles a packet from another server. A SNAP packet is delivered only after the snapshot that follows it has been received. */
     public void onPacket(long connectionId, QuorumPacket packet) {
         if (hold.isActive() && role() instanceof Synchronizing && replacesTree(packet)) {

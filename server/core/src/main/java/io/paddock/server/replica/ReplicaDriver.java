@@ -18,6 +18,9 @@ import java.util.function.Supplier;
  * <p><b>Deferred apply.</b> If readers hold the tree lock, the driver leaves the commits to a later step. Otherwise one client that lists a
  * million children would stall the log and the other servers. {@link Replica#mayApplyLater} decides when deferring is safe.
  *
+ * <p><b>Idle servers.</b> After a tick, an idle replica says for how long further ticks would do nothing ({@link Replica#idleMs}). The caller
+ * sleeps through those ticks. Any input ends the sleep, and a tick follows the input within the usual interval.
+ *
  * <p>Deterministic: the caller supplies the inputs, the time and the lock. Owned by the replica thread.
  */
 public final class ReplicaDriver {
@@ -68,6 +71,14 @@ public final class ReplicaDriver {
     private long nowMs;
     private long nextTickMs = Long.MIN_VALUE;
 
+    /** True if the last step has run a tick, and has changed nothing after that tick. */
+    private boolean endedWithTick;
+
+    /** When the caller plans to run the next step. Later than {@link #nextTickMs} only while the caller skips ticks. */
+    private long wakeMs = Long.MIN_VALUE;
+
+    private long tickDelayMs;
+
     /** The proposals that have not been handed to the log yet. */
     private List<Proposal> appends = new ArrayList<>();
 
@@ -110,7 +121,7 @@ public final class ReplicaDriver {
     }
 
     /**
-     * Runs one step. The caller runs the next one when an input is waiting, and at {@link #nextTickMs} at the latest.
+     * Runs one step. The caller runs the next one when an input is waiting, and at the time of {@link #planSleep} at the latest.
      *
      * @param inputs removes and returns the oldest input, or returns null if there is none; the step may leave inputs for the next step
      * @param monotonicMs the clock for ticks and for timeouts between servers
@@ -120,16 +131,42 @@ public final class ReplicaDriver {
     public void step(Supplier<ReplicaInput> inputs, long monotonicMs, long sessionMs, long wallMs) {
         nowMs = monotonicMs;
         replica.at(monotonicMs, sessionMs, wallMs);
+        if (wakeMs > nextTickMs) {
+            replica.onIdleUntil(Math.min(nowMs, wakeMs));
+        }
         processInputs(inputs);
-        if (nowMs >= nextTickMs) {
+        endedWithTick = nowMs >= nextTickMs;
+        if (endedWithTick) {
+            tickDelayMs = nextTickMs == Long.MIN_VALUE ? 0 : Math.max(0, nowMs - Math.max(nextTickMs, wakeMs));
             nextTickMs = nowMs + tickIntervalMs;
             replica.onTick();
         }
+        wakeMs = nextTickMs;
         replica.onStepEnd();
         flushAppends();
         if (replica.hasNews()) {
+            endedWithTick = false;
             applyOrDefer();
         }
+    }
+
+    /**
+     * Call after a step. Returns the time at which the next step must run if no input arrives, on the monotonic clock. A step that has
+     * outlasted the tick interval is followed by a tick at once, so that {@link #tickDelayMs} shows the whole stall.
+     */
+    public long planSleep(long monotonicMs) {
+        wakeMs = monotonicMs < nextTickMs ? idleUntilMs() : nextTickMs;
+        return wakeMs;
+    }
+
+    /** Returns the time of the first tick that can have an effect if no input arrives. */
+    public long idleUntilMs() {
+        return endedWithTick ? Math.max(nextTickMs, nowMs + replica.idleMs()) : nextTickMs;
+    }
+
+    /** Returns how much later than planned the last tick began. */
+    public long tickDelayMs() {
+        return tickDelayMs;
     }
 
     /** When the next tick is due, on the monotonic clock. Valid after the first step. */
@@ -225,6 +262,7 @@ public final class ReplicaDriver {
     }
 
     private void changeAndUnlock(Runnable change) {
+        endedWithTick = false;
         try {
             change.run();
         } finally {

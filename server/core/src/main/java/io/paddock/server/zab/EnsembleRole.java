@@ -87,6 +87,11 @@ public sealed interface EnsembleRole
         return this;
     }
 
+    /** Call after a tick. Returns for how many ms {@link #onTick} would have no effect if no event arrives and the disk is idle. */
+    default long idleMs(long nowMs) {
+        return 0;
+    }
+
     /** The learners that this peer serves. */
     default Followership followership() {
         return Followership.NONE;

@@ -104,6 +104,11 @@ public final class Following implements InSync {
     }
 
     @Override
+    public long idleMs(long nowMs) {
+        return Math.min(observers.idleMs(nowMs), InSync.super.idleMs(nowMs));
+    }
+
+    @Override
     public EnsembleRole onPacket(long from, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
         if (from != link()) {
             observers.onPacket(from, packet, nowMs, effects);

@@ -103,6 +103,11 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
     }
 
     @Override
+    default long idleMs(long nowMs) {
+        return leader().silence().idleMs();
+    }
+
+    @Override
     default EnsembleRole onCaughtUp(long asked, long nowMs, EnsembleEffects effects) {
         if (asked == link()) {
             leader().silence().onCaughtUp();

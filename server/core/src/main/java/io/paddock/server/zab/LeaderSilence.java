@@ -82,6 +82,11 @@ final class LeaderSilence {
         return null;
     }
 
+    /** Returns for how long this server may skip its checks. The whole time counts as silence, even if the next check is a little late. */
+    long idleMs() {
+        return usualMs() - silentMs - ZabOptions.CHECK_INTERVAL_MS;
+    }
+
     /** Nothing of the leader is unread. */
     void onCaughtUp() {
         nothingIsUnread = asked;

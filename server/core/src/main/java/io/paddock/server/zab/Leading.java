@@ -383,11 +383,30 @@ public final class Leading implements EnsembleRole {
         return self.oracle().exists() ? retryWithOracle(nowMs, effects) : this;
     }
 
-    /** True if the last confirmation is so old that servers may be muting connections, and a quorum has responded to a recent PING. */
-    private boolean hasQuorumReturned(long nowMs) {
+    @Override
+    public long idleMs(long nowMs) {
+        boolean hasWork = !accepts()
+                || !broadcast.isIdle()
+                || capacity.isWaiting()
+                || learners.capacity().wouldRestrictAsLeader(self.sid())
+                || self.oracle().exists();
+        boolean pingsOften = nowMs < frequentPingsUntilMs
+                || isConfirmationOverdue(nextPingMs)
+                || learners.awaitsFirstConfirmation(nowMs);
+        boolean isHealthy = checks.isUndisputed() && learners.allRespond(nowMs);
+        return isHealthy && !hasWork && !pingsOften ? nextPingMs - nowMs : 0;
+    }
+
+    /** True if the last confirmation is so old at that time that servers may be muting connections. */
+    private boolean isConfirmationOverdue(long atMs) {
         long confirmedMs = confirmation.beforeMs();
         return confirmedMs != SessionReports.NEVER
-                && confirmedMs <= nowMs - self.options().confirmationTimeoutMs()
+                && confirmedMs <= atMs - self.options().confirmationTimeoutMs();
+    }
+
+    /** True if the last confirmation is overdue, and a quorum has responded to a recent PING. */
+    private boolean hasQuorumReturned(long nowMs) {
+        return isConfirmationOverdue(nowMs)
                 && learners.quorumFollowedAtMs(nowMs) >= nowMs - self.options().heartbeatGapMs();
     }
 

@@ -186,4 +186,12 @@ public final class ObserverMaster {
             observers.ping(history.committed(), leader.confirmation(), effects);
         }
     }
+
+    /** See {@link EnsembleRole#idleMs}. */
+    long idleMs(long nowMs) {
+        if (observers.all().isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        return observers.allRespond(nowMs) ? nextPingMs - nowMs : 0;
+    }
 }

@@ -161,7 +161,7 @@ public final class PaddockServer {
         replicaThread = new ReplicaThread(
                 tickMs, tickIntervalMs, machine.clock(), treeLock, replicaCounters, this::fail, peerLoop);
         database.prepare(recovered, replicaThread, this::fail);
-        journal = new SessionJournal(config, machine, replicaThread, tickIntervalMs, metrics);
+        journal = new SessionJournal(config, machine, replicaThread, metrics);
         journal.start();
         clients = new ClientService(
                 config,

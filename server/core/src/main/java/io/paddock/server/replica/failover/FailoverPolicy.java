@@ -97,6 +97,11 @@ public final class FailoverPolicy {
         return role instanceof Joining joining ? tryLeave(joining, nowMs) : null;
     }
 
+    /** Records that this server had a working leader at a time at which it ran no tick. */
+    public void onLeaderWorks(long ms) {
+        lastWorkingMs = ms;
+    }
+
     private String reasonToLeave(InSync learner, long nowMs) {
         updateSuspicion(learner, nowMs);
         if (suspicion == null) {

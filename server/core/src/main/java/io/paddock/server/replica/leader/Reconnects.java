@@ -143,8 +143,12 @@ final class Reconnects {
         }
     }
 
+    boolean isIdle() {
+        return waiting.isEmpty() && uncommitted.isEmpty();
+    }
+
     void answerDue() {
-        if (waiting.isEmpty() && uncommitted.isEmpty()) {
+        if (isIdle()) {
             return;
         }
         forgetCommitted();

@@ -265,6 +265,12 @@ public final class Sequencer {
         onSwept(sweeper.onTick(time.nowMs(), time.wallMs(), this::write));
     }
 
+    /** Returns the time until a tick must expire a session, renew the clock, or look for containers and TTL znodes. */
+    long idleMs() {
+        boolean deletes = portionEnd != 0 || sweptEnd != 0;
+        return deletes ? 0 : Math.min(clock.idleMs(sessions.firstDeadlineMs()), sweeper.idleMs(time.nowMs()));
+    }
+
     private void onSwept(boolean leftSome) {
         sweptEnd = leftSome && leading.accepts() ? leading.nextZxid() - 1 : 0;
     }

@@ -223,6 +223,11 @@ public final class ServingAsLeader implements Serving {
     }
 
     @Override
+    public long idleMs() {
+        return held.size() == 0 && reconnects.isIdle() ? sequencer.idleMs() : 0;
+    }
+
+    @Override
     public void onStopping() {
         stopping = true;
     }

@@ -62,6 +62,14 @@ final class Sweeper {
         return deletePortion(nowMs, wallMs, submit);
     }
 
+    /** Call after {@link #onTick}. Returns the time until the next check or deletion. */
+    long idleMs(long nowMs) {
+        if (nextNumber != Tree.NONE) {
+            return 0;
+        }
+        return (candidates.isEmpty() ? nextLookMs : nextDeletionMs) - nowMs;
+    }
+
     /** Answers whether more could be deleted at once. */
     boolean deletePortion(long nowMs, long wallMs, Consumer<WriteRequest> submit) {
         int perMinute = options.sweepsPerMinuteMax();

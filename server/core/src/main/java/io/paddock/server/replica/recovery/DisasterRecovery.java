@@ -171,6 +171,11 @@ public final class DisasterRecovery implements HistoryGuard {
         }
     }
 
+    /** Returns the time until {@link #onTick} sends its next notifications. */
+    public long idleMs(long nowMs) {
+        return state.id().exists() ? nextNotificationMs - nowMs : Long.MAX_VALUE;
+    }
+
     private void notifyAbsentMembers(EnsembleRole role, ElectionEffects port) {
         notifyMembersExcept(
                 role.followership().learners().stream()

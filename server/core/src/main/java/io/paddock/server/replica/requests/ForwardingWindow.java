@@ -58,6 +58,11 @@ final class ForwardingWindow {
         probeIf(time.memberMs() - lastProbeMs >= pingMs && window.needsPeriodicProbe());
     }
 
+    /** Returns the time until the next periodic probe. */
+    long idleMs() {
+        return window.needsPeriodicProbe() ? lastProbeMs + pingMs - time.memberMs() : Long.MAX_VALUE;
+    }
+
     private void probeIf(boolean needed) {
         if (needed) {
             lastProbeMs = time.memberMs();

@@ -78,6 +78,11 @@ public interface Serving extends ClientSide {
 
     default void onTick() {}
 
+    /** Call after a tick. Returns for how many ms {@link #onTick} and {@link #afterCommits} would have no effect if no event arrives. */
+    default long idleMs() {
+        return 0;
+    }
+
     /** This server ends. Learners are not heard any more: their clients, who never pause, would keep the end of a leader away. */
     default void onStopping() {}
 

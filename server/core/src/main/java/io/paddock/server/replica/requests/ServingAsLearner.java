@@ -158,6 +158,11 @@ public final class ServingAsLearner implements Serving {
     }
 
     @Override
+    public long idleMs() {
+        return window.idleMs();
+    }
+
+    @Override
     public void sync(WriteRequest request) {
         send(forwarded.sync(request, leaderIsOurs));
     }

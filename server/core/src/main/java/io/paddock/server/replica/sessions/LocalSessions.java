@@ -118,6 +118,11 @@ public final class LocalSessions {
         }
     }
 
+    /** Returns for how long {@link #onTick} may be skipped. Without sessions, the clock may stop. */
+    public long idleMs() {
+        return table.isEmpty() ? Long.MAX_VALUE : clock.idleMs(table.firstDeadlineMs());
+    }
+
     /** Called when this server has a leader again, so that clients can reconnect. */
     public void onServing() {
         table.awaitReturns(clock.nowMs());

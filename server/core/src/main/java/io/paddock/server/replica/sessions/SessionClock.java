@@ -39,6 +39,17 @@ public final class SessionClock {
         runsUntilMs = Math.max(runsUntilMs, time.nowMs() + Math.min(ms, renewalMs));
     }
 
+    /**
+     * Returns for how long the owner may skip its ticks: until the deadline, but at most for half of the current renewal. The other half
+     * keeps the clock running if the next tick is late.
+     *
+     * @param deadlineMs a time on this clock
+     */
+    public long idleMs(long deadlineMs) {
+        long renewInMs = (runsUntilMs - time.nowMs()) / 2;
+        return Math.min(nowMs() + renewInMs, deadlineMs) - nowMs();
+    }
+
     public long nowMs() {
         return fromStepTime(time.nowMs());
     }

@@ -218,6 +218,11 @@ public final class SessionTable {
         }
     }
 
+    /** Returns the earliest time at which a session may expire, or {@link Long#MAX_VALUE}. */
+    public long firstDeadlineMs() {
+        return buckets.isEmpty() ? Long.MAX_VALUE : buckets.firstKey();
+    }
+
     /** Sessions whose bucket has come, the oldest first. They stay until they are marked closing. */
     public List<Long> expired(long nowMs, int max) {
         List<Long> ids = new ArrayList<>();

@@ -512,6 +512,20 @@ public final class Learners {
         }
     }
 
+    /** True if every learner is serving, has sent a packet in the last PING interval, and cannot time out before the next PING. */
+    public boolean allRespond(long nowMs) {
+        ZabOptions options = self.options();
+        long silentMsMax = Math.min(options.pingMs(), options.silenceMs() - options.pingMs());
+        for (Learner learner : byLink.values()) {
+            if (learner.phase() != Learner.Phase.SERVING
+                    || nowMs - learner.lastHeardMs() >= silentMsMax
+                    || learner.isStuck(nowMs + options.pingMs(), options.syncLimitMs())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** A server that has just joined may withhold responses until its first confirmation. That takes three PINGs, which should not wait for their interval. */
     public boolean awaitsFirstConfirmation(long nowMs) {
         if (joined != null

@@ -121,6 +121,11 @@ public final class StepDownChecks {
         return null;
     }
 
+    /** True if the last tick found a quorum that responds, and no voter that is looking for a leader. */
+    public boolean isUndisputed() {
+        return noQuorumSinceMs == NEVER && cutOffMs() == 0 && lookingVoters.isEmpty();
+    }
+
     /**
      * True if this leader has no quorum and may keep a looking voter from electing a leader. A looking voter joins only a leader that a
      * quorum follows, so the voter may need this server and its remaining followers to elect a new leader.

@@ -38,7 +38,7 @@ public record ZabOptions(
     /** The default leader timeout. It is longer than a healthy server pauses. */
     public static final long SILENCE_MS = 1_000;
 
-    /** A server of an ensemble checks its timeouts at least this often. They are much shorter than session timeouts. */
+    /** A server of an ensemble checks its timeouts at least this often, unless it is idle and none is near. They are much shorter than session timeouts. */
     public static final long CHECK_INTERVAL_MS = 20;
 
     /** So many PINGs fit into the default leader timeout. A confirmation may also be that many PINGs old. */

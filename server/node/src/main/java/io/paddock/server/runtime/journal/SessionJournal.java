@@ -27,10 +27,15 @@ import io.paddock.server.session.connection.SessionListener;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.txn.Change;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
-import io.paddock.server.zab.InSync;
+import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.Following;
+import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Observing;
+import io.paddock.server.zab.Restoring;
+import io.paddock.server.zab.Synchronizing;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -72,8 +77,7 @@ public final class SessionJournal {
     private boolean serving;
 
     /** Creates the journal. Call only while this process holds the lock on the data directory. */
-    public SessionJournal(
-            ServerConfig config, Machine machine, ReplicaThread replica, long replicaTickMs, Metrics metrics) {
+    public SessionJournal(ServerConfig config, Machine machine, ReplicaThread replica, Metrics metrics) {
         int tickMs = config.sessions().tickMs();
         this.clock = machine.clock();
         this.names = new ClientNames(new AuthPackets(config.access().options()));
@@ -90,7 +94,7 @@ public final class SessionJournal {
         }
         this.journal = new Journal(files, () -> hasSpace(files, replica), System::nanoTime, this::reportLoss);
         this.thread = new JournalThread(journal, clock, pauseMsMin);
-        replica.afterTick(new StallDetector(replicaTickMs));
+        replica.afterTick(() -> recordIfStalled(replica.driver().tickDelayMs()));
     }
 
     /** When a disk is almost full, the remaining space is reserved for the transaction log. */
@@ -160,16 +164,20 @@ public final class SessionJournal {
     }
 
     public void onTransition(EnsembleRole to) {
-        if (to.serves()) {
-            String role = to instanceof InSync learner
-                    ? (to instanceof Observing ? "observer" : "follower") + " of server " + learner.leaderSid()
-                    : "leader";
-            record(new Serving(clock.wallMs(), role));
-        } else if (serving) {
-            String reason = to instanceof Looking looking ? looking.why() : to.toString();
-            record(new LeaderLost(clock.wallMs(), ClientNames.shorten(reason)));
+        switch (to) {
+            case Leading _ -> record(new Serving(clock.wallMs(), "leader"));
+            case Following role -> record(new Serving(clock.wallMs(), "follower of server " + role.leaderSid()));
+            case Observing role -> record(new Serving(clock.wallMs(), "observer of server " + role.leaderSid()));
+            case Looking looking -> onNotServing(looking.why());
+            case Discovering _, Synchronizing _, Restoring _, Establishing _ -> onNotServing(to.toString());
         }
         serving = to.serves();
+    }
+
+    private void onNotServing(String reason) {
+        if (serving) {
+            record(new LeaderLost(clock.wallMs(), ClientNames.shorten(reason)));
+        }
     }
 
     public void onExpired(long sessionId, int timeoutMs) {
@@ -199,6 +207,13 @@ public final class SessionJournal {
         }
     }
 
+    /** Call on the thread whose periodic task was late by that time. */
+    private void recordIfStalled(long lateMs) {
+        if (lateMs >= pauseMsMin) {
+            record(new Paused(clock.wallMs(), lateMs, Thread.currentThread().getName(), 0));
+        }
+    }
+
     /** Records a pause if the periodic task of a thread runs late. Owned by that thread. */
     private final class StallDetector implements Runnable {
         private final long intervalMs;
@@ -212,9 +227,8 @@ public final class SessionJournal {
         @Override
         public void run() {
             long nowNanos = System.nanoTime();
-            long lateMs = TimeUnit.NANOSECONDS.toMillis(nowNanos - lastNanos) - intervalMs;
-            if (hasRun && lateMs >= pauseMsMin) {
-                record(new Paused(clock.wallMs(), lateMs, Thread.currentThread().getName(), 0));
+            if (hasRun) {
+                recordIfStalled(TimeUnit.NANOSECONDS.toMillis(nowNanos - lastNanos) - intervalMs);
             }
             hasRun = true;
             lastNanos = nowNanos;

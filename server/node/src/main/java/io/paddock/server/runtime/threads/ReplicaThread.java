@@ -312,7 +312,8 @@ public final class ReplicaThread {
             if (abandoned || driver.isStopped()) {
                 return;
             }
-            long sleepNanos = MILLISECONDS.toNanos(driver.nextTickMs()) - System.nanoTime();
+            long nowNanos = System.nanoTime();
+            long sleepNanos = MILLISECONDS.toNanos(driver.planSleep(NANOSECONDS.toMillis(nowNanos))) - nowNanos;
             boolean lends = lendsReplica && mailbox.isEmpty();
             if (lends) {
                 inline.lend();
