@@ -183,7 +183,7 @@ find_heap_flags() {
   # The C library keeps what the JIT compilers have freed. Where Java cannot ask for it, it would print a warning.
   case "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
     *TrimNativeHeap* | *-Xlog:all*) ;;
-    *) has_early_options_file || heap_flags+=(-XX:TrimNativeHeapInterval=60000 -Xlog:trimnative=off) ;;
+    *) has_early_options_file || heap_flags+=(-XX:TrimNativeHeapInterval=10000 -Xlog:trimnative=off) ;;
   esac
 }
 

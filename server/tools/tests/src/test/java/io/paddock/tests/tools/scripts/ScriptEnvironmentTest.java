@@ -129,7 +129,7 @@ class ScriptEnvironmentTest extends WithOneServer {
 
     @Test
     void aSmallHeapStartsSmallUnlessTheOperatorHasChosen() throws IOException {
-        assertThat(commandWith("-Xmx1g")).contains(" -XX:InitialHeapSize=64m ", " -XX:TrimNativeHeapInterval=60000 ");
+        assertThat(commandWith("-Xmx1g")).contains(" -XX:InitialHeapSize=64m ", " -XX:TrimNativeHeapInterval=10000 ");
         for (String flags : List.of(
                 "-Xms1000m",
                 "-Xmn200m",
@@ -141,7 +141,7 @@ class ScriptEnvironmentTest extends WithOneServer {
                 "-Xmx2g")) {
             assertThat(commandWith("-Xmx1g " + flags)).as(flags).doesNotContain("InitialHeapSize");
         }
-        assertThat(commandWith("-XX:TrimNativeHeapInterval=0")).doesNotContain("TrimNativeHeapInterval=60000");
+        assertThat(commandWith("-XX:TrimNativeHeapInterval=0")).doesNotContain("TrimNativeHeapInterval=10000");
     }
 
     private String commandWith(String flags) throws IOException {
