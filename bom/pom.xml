@@ -6,7 +6,7 @@
 
   <groupId>io.paddock</groupId>
   <artifactId>paddock-bom</artifactId>
-  <version>2.0.0</version>
+  <version>3.0.0</version>
   <packaging>pom</packaging>
   <name>Paddock BOM</name>
   <description>The versions of Paddock's artifacts that belong together.</description>
@@ -19,7 +19,7 @@
   </licenses>
 
   <properties>
-    <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
   </properties>
 
   <dependencyManagement>

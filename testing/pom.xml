@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock</artifactId>
-    <version>2.0.0</version>
+    <version>3.0.0</version>
   </parent>
   <artifactId>paddock-testing</artifactId>
   <name>Paddock testing</name>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock-shaded-parent</artifactId>
-    <version>2.0.0</version>
+    <version>3.0.0</version>
   </parent>
   <artifactId>paddock-micrometer-shaded</artifactId>
   <name>Paddock Micrometer, for the shaded client</name>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock-shaded-parent</artifactId>
-    <version>2.0.0</version>
+    <version>3.0.0</version>
   </parent>
   <artifactId>paddock-testing-shaded</artifactId>
   <name>Paddock testing, shaded</name>
