@@ -36,9 +36,13 @@ class WildcardOwnLineTest {
         TestAuthority authority = TestAuthority.in(directory);
         Path trusted = authority.trustStore("trusted.pem");
         for (int sid = 1; sid <= 3; sid++) {
-            authority.keyStore(
-                    "server" + sid + ".pem",
-                    new CertificateBuilder().subject("CN=server" + sid).addSanIpAddress("127.0.0.1" + sid));
+            CertificateBuilder certificate =
+                    new CertificateBuilder().subject("CN=server" + sid).addSanIpAddress("127.0.0.1" + sid);
+            if (sid < 3 && !third.isPaddock()) {
+                // ZooKeeper checks a follower's source address. On one machine, that is not the follower's own host.
+                certificate.addSanIpAddress("127.0.0.1");
+            }
+            authority.keyStore("server" + sid + ".pem", certificate);
         }
         List<Installation> members = List.of(Installation.paddock(), Installation.paddock(), third);
         return TestEnsemble.in(
