@@ -375,7 +375,9 @@ class NamedEnsemblesTest {
                     "zookeeper.ssl.trustStore.password=" + TestAuthority.PASSWORD);
             long next = ensemble.othersThan(ensemble.leader()).getFirst();
 
-            assertThat(script("tls", "paddock", "shell whoami").out()).contains("x509: CN=admin");
+            assertThat(script("tls", "paddock", "shell -waitforconnection whoami")
+                            .out())
+                    .contains("x509: CN=admin");
             assertThat(paddock("", "drain --ensemble tls").err()).contains("Add --server with one address");
             for (String line : List.of(
                     "limit",
