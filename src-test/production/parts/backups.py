@@ -31,7 +31,7 @@ def restore_ensemble(ensemble: Ensemble) -> None:
     for host in others:
         host.run("rm -rf /backups/zk")
         source.copy_to(host, "/backups/zk", "/backups/zk")
-    epochs = {host.run(manual.line(PAGE, "backup restore")).find(r"epoch\D*(\d+)") for host in ensemble.servers}
+    epochs = {host.run(manual.line(PAGE, "bin/paddock backup restore")).find(r"epoch\D*(\d+)") for host in ensemble.servers}
     expect(len(epochs) == 1, f"The servers start different epochs: {epochs}")
     in_parallel(lambda host: host.run("bin/paddock start"), ensemble.servers)
     ensemble.await_ready()
