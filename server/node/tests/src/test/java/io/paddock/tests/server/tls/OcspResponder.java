@@ -33,6 +33,9 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** A local OCSP responder (RFC 6960), which reports whether the certificates of a CA are revoked. Owned by its test. */
 final class OcspResponder implements AutoCloseable {
 
+    /** Java ignores a revocation unless its time, in whole seconds, is before the start of the check. */
+    static final Instant REVOKED_AT = Instant.now().minusSeconds(60);
+
     private static final String ACCESS_OID = "1.3.6.1.5.5.7.1.1";
 
     private final X509Bundle authority;
@@ -84,7 +87,8 @@ final class OcspResponder implements AutoCloseable {
             Date now = Date.from(Instant.now());
             for (Req asked : request.getRequestList()) {
                 boolean bad = revoked.contains(asked.getCertID().getSerialNumber());
-                answer.addResponse(asked.getCertID(), bad ? new RevokedStatus(now) : CertificateStatus.GOOD);
+                answer.addResponse(
+                        asked.getCertID(), bad ? new RevokedStatus(Date.from(REVOKED_AT)) : CertificateStatus.GOOD);
             }
             var signer = new JcaContentSignerBuilder("SHA256withECDSA")
                     .build(authority.getKeyPair().getPrivate());

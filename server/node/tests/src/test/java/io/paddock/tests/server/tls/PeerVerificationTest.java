@@ -14,7 +14,6 @@ import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -127,7 +126,7 @@ class PeerVerificationTest {
         X509Bundle revoked = authority.issue(new CertificateBuilder()
                 .subject("CN=client")
                 .addCrlDistributionPoint(lists.getCrlUri(authority.bundle())));
-        lists.revoke(revoked, Instant.now());
+        lists.revoke(revoked, OcspResponder.REVOKED_AT);
         show(client, revoked);
         server.remove("ssl.trustStore.location");
         server.put("ssl.crl", "true");

@@ -11,7 +11,6 @@ import io.paddock.client.Tls;
 import io.paddock.testsupport.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +33,7 @@ class RevocationTest {
         CertificateBuilder certificate =
                 new CertificateBuilder().addCrlDistributionPoint(lists.getCrlUri(setup.authority.bundle()));
         X509Bundle revoked = setup.authority.issue(certificate.copy().subject("CN=revoked"));
-        lists.revoke(revoked, Instant.now());
+        lists.revoke(revoked, OcspResponder.REVOKED_AT);
         Path good = setup.authority.keyStore("good.pem", certificate.copy().subject("CN=good"));
         Path bad = setup.authority.keyStore("revoked.pem", revoked);
         Path unlisted = setup.authority.keyStore("unlisted.pem", new CertificateBuilder().subject("CN=unlisted"));
