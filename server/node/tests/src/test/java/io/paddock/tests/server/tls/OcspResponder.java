@@ -34,7 +34,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 final class OcspResponder implements AutoCloseable {
 
     /** Java ignores a revocation unless its time, in whole seconds, is before the start of the check. */
-    static final Instant REVOKED_AT = Instant.now().minusSeconds(60);
+    static final Instant REVOKED_AT = Instant.parse("2020-01-01T00:00:00Z");
 
     private static final String ACCESS_OID = "1.3.6.1.5.5.7.1.1";
 
