@@ -147,9 +147,9 @@ class FindDeleteTest {
         assertThat(tree("/")).containsExactly("/job", "/job/config");
     }
 
-    /** The larger units exceed a transaction, and the share of the shell's heap. */
+    /** Both units exceed a transaction. The larger also exceeds the 16,000 znodes that a shell holds in 24 MB of heap. */
     @ParameterizedTest
-    @ValueSource(ints = {1_500, 70_000})
+    @ValueSource(ints = {1_500, 18_000})
     void aLargeUnitIsJudgedAsAWhole(int children) throws Exception {
         create("/job");
         for (int parent = 0; parent < children / 500; parent++) {
@@ -157,11 +157,11 @@ class FindDeleteTest {
             createMany("/job/" + parent + "/n", 500);
         }
         zk.create(NewNode.ephemeral("/job/worker"));
-        assertThat(run("find / --older 0s --delete").out()).startsWith("Deleted 0 znodes.");
+        assertThat(runInSmallHeap("find / --older 0s --delete").out()).startsWith("Deleted 0 znodes.");
 
         zk.delete("/job/worker", -1);
         create("/later");
-        assertThat(run("find / --older 0s --delete").out())
+        assertThat(runInSmallHeap("find / --older 0s --delete").out())
                 .startsWith("Deleted " + (children + children / 500 + 2) + " znodes.");
         assertThat(tree("/")).isEmpty();
     }
@@ -472,6 +472,11 @@ class FindDeleteTest {
 
     private ShellOutcome run(String... lines) throws IOException {
         return runAt(proxy.connectString() + chroot, lines);
+    }
+
+    private ShellOutcome runInSmallHeap(String line) throws IOException {
+        List<String> command = ShellKind.PADDOCK.commandWithHeap(24);
+        return ShellKind.run(command, folder, List.of(line), "-q", "-server", proxy.connectString() + chroot);
     }
 
     private ShellOutcome runAt(String servers, String... lines) throws IOException {

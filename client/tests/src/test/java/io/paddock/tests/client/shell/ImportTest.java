@@ -247,8 +247,7 @@ class ImportTest {
 
     /** Sends 40 MB of UTF-16 to a shell with a heap of 24 MB. */
     private String importPipe(ServerProcess server, String lastLine) throws Exception {
-        List<String> command = new ArrayList<>(ShellKind.PADDOCK.command());
-        command.replaceAll(argument -> argument.startsWith("-Xmx") ? "-Xmx24m" : argument);
+        List<String> command = new ArrayList<>(ShellKind.PADDOCK.commandWithHeap(24));
         command.add(1, "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")));
         command.addAll(List.of("-q", "-server", server.connectString(), "import", "/dev/stdin"));
         Path output = directory.resolve("output");

@@ -78,11 +78,22 @@ enum ShellKind {
         }
     }
 
+    List<String> commandWithHeap(int megabytes) {
+        return command().stream()
+                .map(argument -> argument.startsWith("-Xmx") ? "-Xmx" + megabytes + "m" : argument)
+                .toList();
+    }
+
     /** Runs one call of the shell to its end; the lines are its input. */
     ShellOutcome run(Path folder, List<String> lines, String... arguments) throws IOException {
+        return run(command(), folder, lines, arguments);
+    }
+
+    static ShellOutcome run(List<String> command, Path folder, List<String> lines, String... arguments)
+            throws IOException {
         Path in = Files.createTempFile(folder, "in", "");
         Files.writeString(in, String.join("\n", lines) + (lines.isEmpty() ? "" : "\n"));
-        Program shell = Program.of(command(), arguments).env("LC_ALL", LOCALE);
+        Program shell = Program.of(command, arguments).env("LC_ALL", LOCALE);
         shell.builder().redirectInput(in.toFile());
         Outcome outcome = shell.within(Duration.ofSeconds(90)).run();
         return new ShellOutcome(outcome.exitCode(), outcome.out(), outcome.err());
