@@ -172,12 +172,13 @@ demand_directories() {
   autocreate=(-Dzookeeper.datadir.autocreate=false)
 }
 
-# Sets heap_flags, by which Java gives memory back to the system that it does not need after a collection: by default it
-# keeps up to 70 % of the heap free. Empty if somebody has chosen, since Java refuses a least share above the greatest.
+# Sets heap_flags. The low minimum of free heap keeps a quiet server small. The high maximum lets a busy server keep its heap:
+# G1 would otherwise shrink it after each marking, and soon mark again. Java refuses a minimum above the maximum, so an
+# operator's choice replaces both.
 find_heap_flags() {
   case "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
     *HeapFreeRatio*) heap_flags=() ;;
-    *) heap_flags=(-XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=30) ;;
+    *) heap_flags=(-XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=80) ;;
   esac
   find_collector_flags
   # The C library keeps what the JIT compilers have freed. Where Java cannot ask for it, it would print a warning.

@@ -99,7 +99,7 @@ class ScriptEnvironmentTest extends WithOneServer {
     @Test
     void javaGivesMemoryBackUnlessSomebodyElseHasChosenHowMuch() throws IOException {
         assertThat(paddock.zkServer("print-cmd", server.file().toString()).out())
-                .contains(" -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=30 ");
+                .contains(" -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=80 ");
         for (String variable : List.of("SERVER_JVMFLAGS", "JVMFLAGS", "JAVA_TOOL_OPTIONS")) {
             Outcome command = paddock.zkServer(
                     Map.of(variable, "-XX:MinHeapFreeRatio=40"),
