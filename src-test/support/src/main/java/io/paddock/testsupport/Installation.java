@@ -43,7 +43,11 @@ public record Installation(String name, List<Path> classPath) {
 
     /** An earlier release of Paddock, whose distribution {@code -Dpaddock.release} names. */
     public static Installation release() {
-        Path home = Path.of(System.getProperty("paddock.release")).toAbsolutePath();
+        return release(Path.of(System.getProperty("paddock.release")).toAbsolutePath());
+    }
+
+    /** The release of Paddock whose distribution is in this directory. */
+    public static Installation release(Path home) {
         return paddock(jarsIn(home.resolve("lib")), home.resolve("conf"));
     }
 

@@ -1,9 +1,11 @@
 package io.paddock.interop.releases;
 
 import static io.paddock.testsupport.Eventually.eventually;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.FileTree;
+import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
@@ -43,12 +45,13 @@ final class MarkerRecorder {
                 work, voters, 0, setup -> StoredDataRecorder.small(setup).keepConfiguration())) {
             MarkerRecorder recorder = new MarkerRecorder(ensemble, Files.createDirectories(output));
             recorder.leaveTheThirdBehind();
+            recorder.recordSoleVoter();
             recorder.recordForks();
             recorder.recordDivergence();
             recorder.recordMissingData();
             recorder.recordGrowth();
             for (long sid : INTACT) {
-                FileTree.copy(ensemble.dataOf(sid).getParent(), output.resolve("server" + sid));
+                FileTree.copy(ensemble.dataOf(sid).getParent(), output.resolve("server" + sid), NOFOLLOW_LINKS);
             }
         }
     }
@@ -65,21 +68,39 @@ final class MarkerRecorder {
         stopIntact();
     }
 
+    private void recordSoleVoter() throws Exception {
+        save("behind");
+        List<Integer> ports = FreePorts.some(2);
+        try (ServerProcess voter = standalone("sole-voter")
+                .config("standaloneEnabled", "false")
+                .config("server.3", "127.0.0.1:" + ports.get(0) + ":" + ports.get(1))
+                .start()) {
+            write(voter, "/fork", null);
+            voter.stop();
+        }
+        assertThat(data.resolve("paddock.standalone")).content().matches("(?s)after=[1-9].*");
+        save("sole-voter");
+        restore("behind");
+        FileTree.delete(output.resolve("behind"));
+    }
+
     private void recordForks() throws Exception {
-        try (ServerProcess standalone = standalone().start()) {
+        try (ServerProcess standalone = standalone("standalone").start()) {
             write(standalone, "/fork", "forked.jsonl");
             standalone.stop();
         }
         assertThat(data.resolve("paddock.standalone")).content().matches("(?s)after=[1-9].*");
         save("forked");
 
-        try (ServerProcess again = standalone().start()) {
+        try (ServerProcess again = standalone("standalone").start()) {
             again.stop();
         }
         save("forked-twice");
     }
 
+    /** Later leaders than 2.0.0 recognize a fork before they synchronize it, so these states arise only during an upgrade from 2.0.0. */
     private void recordDivergence() throws Exception {
+        replaceIntact(Installation.release(Path.of(System.getProperty("fixture.oldLeader"))));
         startIntact();
         restore("forked");
         third.begin();
@@ -94,6 +115,7 @@ final class MarkerRecorder {
         saveQuarantined("diverged", "The trees differ after");
 
         stopIntact();
+        replaceIntact(Installation.release());
         startTheThirdAlone();
         third.stop();
         saveQuarantined("unverified", "The data on disk could not be verified");
@@ -127,7 +149,7 @@ final class MarkerRecorder {
     private void recordGrowth() throws Exception {
         FileTree.delete(data);
         Files.delete(data.resolveSibling("paddock.had-data"));
-        try (ServerProcess standalone = standalone().start()) {
+        try (ServerProcess standalone = standalone("standalone").start()) {
             ZooKeeper client = Owner.connect(standalone.connectString());
             try {
                 Workload.create(client, "/standalone", "");
@@ -143,8 +165,8 @@ final class MarkerRecorder {
         save("growing");
     }
 
-    private ServerSetup standalone() {
-        Path directory = ensemble.directoryOf(3).resolveSibling("standalone");
+    private ServerSetup standalone(String name) {
+        Path directory = ensemble.directoryOf(3).resolveSibling(name);
         return StoredDataRecorder.small(ServerSetup.of(Installation.release(), directory))
                 .config("dataDir", data.getParent().toString());
     }
@@ -178,17 +200,23 @@ final class MarkerRecorder {
         }
     }
 
+    private void replaceIntact(Installation installation) throws IOException {
+        for (long sid : INTACT) {
+            ensemble.replace(sid, installation);
+        }
+    }
+
     private void saveQuarantined(String state, String sentence) throws IOException {
         assertThat(data.resolve("paddock.quarantine")).content().startsWith(sentence);
         save(state);
     }
 
     private void save(String state) throws IOException {
-        FileTree.copy(data.getParent(), output.resolve(state));
+        FileTree.copy(data.getParent(), output.resolve(state), NOFOLLOW_LINKS);
     }
 
     private void restore(String state) throws IOException {
         FileTree.delete(data.getParent());
-        FileTree.copy(output.resolve(state), data.getParent());
+        FileTree.copy(output.resolve(state), data.getParent(), NOFOLLOW_LINKS);
     }
 }

@@ -2,6 +2,7 @@ package io.paddock.interop.releases;
 
 import static io.paddock.testsupport.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.FileTree;
@@ -11,13 +12,11 @@ import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.spi.ToolProvider;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,9 +45,7 @@ class StoredDataRecorder {
     void recordTheFixture() throws Exception {
         recordStandalone();
         recordEnsemble();
-        if (isAtLeast("2.0.0")) {
-            MarkerRecorder.record(work.resolve("marked"), fixture.resolve("marked"));
-        }
+        MarkerRecorder.record(work.resolve("marked"), fixture.resolve("marked"));
 
         for (Path file : FileTree.files(fixture)) {
             assertThat(Files.readString(file, ISO_8859_1))
@@ -58,14 +55,7 @@ class StoredDataRecorder {
                 Files.delete(file); // Its random bytes only take space, and would be most of the fixture.
             }
         }
-        String zip = Fixtures.zipOf(version).toString();
-        ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
-        assertThat(tool.run(System.out, System.err, "-cMf", zip, "-C", fixture.toString(), "."))
-                .isZero();
-    }
-
-    private boolean isAtLeast(String first) {
-        return Version.parse(version).compareTo(Version.parse(first)) >= 0;
+        Fixtures.pack(version, fixture);
     }
 
     /** A snapshot follows 100 to 200 transactions, so none interrupts a {@link Workload}. */
@@ -94,15 +84,11 @@ class StoredDataRecorder {
                 client.close();
             }
         }
-        FileTree.copy(setup.dataDir(), fixture.resolve("standalone/data"));
+        FileTree.copy(setup.dataDir(), fixture.resolve("standalone/data"), NOFOLLOW_LINKS);
     }
 
     private void backup(Path directory, Object... arguments) throws IOException {
-        if (isAtLeast("1.0.0")) {
-            script(directory, "paddock", "backup", arguments).succeed();
-        } else if (isAtLeast("0.2.0")) {
-            script(directory, "zkBackup.sh", arguments).succeed();
-        }
+        script(directory, "paddock", "backup", arguments).succeed();
     }
 
     private void export(Path directory, ServerProcess server) throws IOException {
@@ -119,9 +105,7 @@ class StoredDataRecorder {
         try (TestEnsemble ensemble =
                 TestEnsemble.of(work.resolve("ensemble"), Collections.nCopies(3, Installation.release()), 0, setup -> {
                     small(setup).keepConfiguration().config("snapshot.compression.method", "snappy");
-                    if (isAtLeast("1.2.0")) {
-                        setup.config("sessionSecretFile", secret.toString());
-                    }
+                    setup.config("sessionSecretFile", secret.toString());
                 })) {
             ensemble.start(LIMIT);
             ServerProcess first = ensemble.server(1);
@@ -140,9 +124,7 @@ class StoredDataRecorder {
             }
             quarantineTheThird(ensemble);
             saveData(ensemble, "ensemble");
-            if (isAtLeast("1.1.0")) {
-                recordRecovery(ensemble);
-            }
+            recordRecovery(ensemble);
         }
     }
 
@@ -182,7 +164,7 @@ class StoredDataRecorder {
         ZooKeeper client = Owner.connect(ensemble.server(1).connectString());
         try {
             Workload.create(client, "/" + name, name);
-            if (ensemble.running().size() == 3 && isAtLeast("1.3.0")) {
+            if (ensemble.running().size() == 3) {
                 for (long sid : ensemble.sids()) {
                     eventually(LIMIT, () -> assertThat(ensemble.dataOf(sid)).isDirectoryContaining("glob:**.ended-*"));
                 }
@@ -220,7 +202,7 @@ class StoredDataRecorder {
 
     private void saveData(TestEnsemble ensemble, String name) throws IOException {
         for (long sid : ensemble.sids()) {
-            FileTree.copy(ensemble.dataOf(sid).getParent(), fixture.resolve(name + "/server" + sid));
+            FileTree.copy(ensemble.dataOf(sid).getParent(), fixture.resolve(name + "/server" + sid), NOFOLLOW_LINKS);
         }
     }
 

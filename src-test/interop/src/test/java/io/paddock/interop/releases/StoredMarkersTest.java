@@ -23,6 +23,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The marker files that a release has written keep their meaning in this build. {@link MarkerRecorder} shows how each state arose. */
 @ParameterizedClass
 @MethodSource("releases")
+@TestInstance(Lifecycle.PER_CLASS)
 class StoredMarkersTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -60,6 +63,7 @@ class StoredMarkersTest {
     @AfterEach
     void stop() {
         servers.forEach(EmbeddedServer::kill);
+        servers.clear();
     }
 
     @ParameterizedTest
@@ -76,8 +80,14 @@ class StoredMarkersTest {
         }
     }
 
+    List<String> forks() {
+        return release.equals("2.0.0")
+                ? List.of("forked", "forked-twice", "disputed")
+                : List.of("forked", "forked-twice", "disputed", "sole-voter");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"forked", "forked-twice", "disputed"})
+    @MethodSource("forks")
     void aForkWithAClientsWriteKeepsItsFilesAndLeavesTheEnsembleAlone(String state) throws Exception {
         Path data = giveToTheThird(state);
         List<Path> history = FileTree.list(data, "{log,snapshot}.*");
