@@ -45,7 +45,7 @@ public record ClientSettings(
                     + " DigestAuthenticationProvider.superDigest on that server";
 
     private static final String SECURE = "zookeeper.client.secure";
-    private static final Duration CONNECTION_WAIT = Duration.ofSeconds(5);
+    static final Duration CONNECTION_WAIT = Duration.ofSeconds(5);
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(15);
 
     /** Reads a client configuration file on top of the system properties. The file may be null. */

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -30,7 +31,7 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
     /** Short, so that a failed server does not hold up every command. */
     private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(4);
 
-    /** The time limit for a DNS lookup or for opening a session. */
+    /** The time limit for a DNS lookup. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     MemberProbe(Probe probe, ClientSettings settings) {
@@ -64,9 +65,14 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
     List<Reply> askBySession(List<Member> members) throws InterruptedException {
         return Parallel.map(
                 members,
-                LIMIT,
+                sessionWait().multipliedBy(2),
                 this::askBySession,
                 (member, failure) -> new Reply(member.withId(Member.UNKNOWN_ID), null));
+    }
+
+    /** A session needs more time than a command, because the process first loads the client. So a short timeout does not apply to it. */
+    private Duration sessionWait() {
+        return Collections.max(List.of(probe.timeout(), ClientSettings.CONNECTION_WAIT));
     }
 
     private Reply queryDetails(Status status) throws IOException {
@@ -110,8 +116,9 @@ record MemberProbe(Probe probe, ClientSettings settings, Duration firstTimeout) 
     }
 
     private Reply askBySession(Member member) throws IOException, InterruptedException {
-        try (Client client =
-                settings.builder(member.address().toString(), ignored -> {}).open()) {
+        try (Client client = settings.builder(member.address().toString(), ignored -> {})
+                .connectionWait(sessionWait())
+                .open()) {
             Ensemble ensemble = null;
             try {
                 ensemble = StatusParser.membership(

@@ -24,6 +24,7 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestAuthority;
 import io.paddock.testsupport.TestEnsemble;
+import io.paddock.testsupport.network.FaultyProxy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -88,6 +90,21 @@ class TrialTest {
                     .doesNotContain(" 0 mismatched");
             load.finish();
             assertThat(load.reconnects()).isZero();
+        }
+    }
+
+    /** These members reveal each other only to a session. */
+    @Test
+    @Tag("long")
+    void initWaitsForASlowSession() throws Exception {
+        startPair(Installation.apache(), setup -> setup.config("4lw.commands.whitelist", "srvr"));
+        try (FaultyProxy proxy = new FaultyProxy(ensemble.server(LEADER).port())) {
+            proxy.beforeRequest(
+                    1, () -> LockSupport.parkNanos(Duration.ofSeconds(7).toNanos()));
+
+            assertThat(trial.init(ensemble, proxy.connectString()).expectExit(0))
+                    .contains("of the voters [1, 2, 3]");
+            assertThat(proxy.hasActed()).isTrue();
         }
     }
 
