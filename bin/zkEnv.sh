@@ -390,16 +390,19 @@ find_tool_heap() {
 
 # is_server_flag KIND FLAG: true if a program of that kind must not get this flag of the server. Each kind also loses the flags
 # of the kinds above it.
-#   tool    JMX and the agents that export it, because the server holds their ports.
+#   any     JMX and the agents that export it, because the server holds their ports. This also applies to CLIENT_JVMFLAGS.
+#   tool    An AOT cache, which the program could overwrite.
 #   client  The initial heap, which may exceed the client's maximum or the free memory. A debugger's port. A JVM log that the
-#           client cannot create: Java would fail, or rotate the server's log. An AOT cache, which the client could overwrite.
+#           client cannot create: Java would fail, or rotate the server's log.
 #   probe   All other tuning, agents and files of options. Properties and modules stay, because TLS may need them.
 is_server_flag() {
   local flag=${2//[\"\']/} path
   case ${flag%%=*} in -Dcom.sun.management.* | -javaagent:*jmx* | -javaagent:*jolokia*) return 0 ;; esac
+  [ "$1" != any ] || return 1
+  [[ $flag != -XX:AOT* ]] || return 0
   [ "$1" != tool ] || return 1
   case $flag in
-    -XX:AOT* | -XX:G1HeapRegionSize=*) ;;
+    -XX:G1HeapRegionSize=*) ;;
     -Xm[sn]* | -XX:InitialHeapSize=* | -XX:MinHeapSize=* | -XX:SoftMaxHeapSize=* | -XX:InitialRAM* | -XX:*NewSize=* | -XX:OldSize=*) ;;
     -XX:+AlwaysPreTouch | -XX:+UseLargePages | -XX:+UseHugeTLBFS | -XX:+AggressiveHeap | -agentlib:jdwp* | -Xrunjdwp*) ;;
     -Xloggc:* | -Xlog:*:*)
@@ -445,7 +448,7 @@ run_java() {
   # Java does not start if it cannot write a log that the flags ask for.
   [[ "$own $shared" != *"$ZOO_LOG_DIR"* ]] || mkdir -p "$ZOO_LOG_DIR" 2>/dev/null
   # A client may have a JMX port of its own.
-  [[ $own =~ jmxremote[.]port=[0-9]+ && "$server jmxremote.port=$JMXPORT " != *"${BASH_REMATCH[0]}"[!0-9]* ]] || remove_server_flags tool own
+  [[ $own =~ jmxremote[.]port=[0-9]+ && "$server jmxremote.port=$JMXPORT " != *"${BASH_REMATCH[0]}"[!0-9]* ]] || remove_server_flags any own
   remove_server_flags "$java_kind" shared JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   # Nor does it start with two collectors. A file of options may name one.
   case " $own $shared $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
@@ -500,6 +503,23 @@ names_options_file() {
   [[ " $1" =~ $file ]]
 }
 
+# may_have_aot_option FLAGS: also looks into the files of options. A quoted path with spaces counts as an unreadable file.
+may_have_aot_option() {
+  local words flag path
+  [[ $1 != *-XX:AOT* ]] || return 0
+  names_options_file "$1" || return 1
+  read -r -d '' -a words <<<"${1//[\"\']/}" || :
+  for flag in "${words[@]}"; do
+    case $flag in
+      @*) path=${flag#@} ;;
+      -XX:VMOptionsFile=*) path=${flag#*=} ;;
+      *) continue ;;
+    esac
+    [[ -f $path && -r $path && $(<"$path") != *-XX:AOT* ]] || return 0
+  done
+  return 1
+}
+
 # yield_memory: if memory runs out beside a server, Linux ends this process and not the server.
 yield_memory() {
   { echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null
@@ -525,7 +545,7 @@ find_class_archive() {
   [ "$ZOO_CLASS_ARCHIVE" != off ] && [ -r "$java_home/lib/server/classes.jsa" ] || return 0
   # Java refuses to start with both an archive and the options of an AOT cache.
   [ "$1" = classes ] && flags=$SERVER_JVMFLAGS || flags=$CLIENT_JVMFLAGS
-  [[ "$flags $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" != *-XX:AOT* ]] || return 0
+  ! may_have_aot_option "$flags $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" || return 0
   # Java passes over an archive whose jars had another path or time. One that was copied or moved with them must not count as made.
   place=$({ CDPATH='' cd "$ZOO_LIB_DIR" && pwd -P && date -r "${LIBPATH[0]##*/}" +%s; } 2>/dev/null | cksum 2>/dev/null) || :
   name=$1_${name//[!A-Za-z0-9._+-]/}_${place%% *}-

@@ -172,15 +172,19 @@ demand_directories() {
   autocreate=(-Dzookeeper.datadir.autocreate=false)
 }
 
-# Sets heap_flags. The low minimum of free heap keeps a quiet server small. The high maximum lets a busy server keep its heap:
-# G1 would otherwise shrink it after each marking, and soon mark again. Java refuses a minimum above the maximum, so an
+# Sets heap_flags. Low limits on the free heap keep a server small. Java refuses a minimum above the maximum, so an
 # operator's choice replaces both.
 find_heap_flags() {
-  case "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
-    *HeapFreeRatio*) heap_flags=() ;;
-    *) heap_flags=(-XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=80) ;;
-  esac
+  local free_percent_max=30
+  heap_flags=()
   find_collector_flags
+  case "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
+    *HeapFreeRatio*) ;;
+    *)
+      [ -z "$free_percent_max" ] || has_early_options_file ||
+        heap_flags+=(-XX:MinHeapFreeRatio=15 "-XX:MaxHeapFreeRatio=$free_percent_max")
+      ;;
+  esac
   # The C library keeps what the JIT compilers have freed. Where Java cannot ask for it, it would print a warning.
   case "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
     *TrimNativeHeap* | *-Xlog:all*) ;;
@@ -189,18 +193,25 @@ find_heap_flags() {
 }
 
 # Lets a small heap start small, and keeps a large heap from causing long pauses (decision 0040). An operator's own choice
-# wins. A file of options could hold any choice.
+# wins. A file of options could hold any choice. Changes the caller's free_percent_max.
 find_collector_flags() {
   local chosen=" $SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" modes heap
-  local others='Use(Serial|Parallel|Z|Shenandoah|Epsilon)GC|AggressiveHeap|-UseG1GC|[[:space:]]@|-XX:(VMOptionsFile|Flags)='
+  local others='Use(Serial|Parallel|Z|Shenandoah|Epsilon)GC|AggressiveHeap|-UseG1GC|-XX:Flags='
   local sizes='-Xm[sn]|(Initial|Min)HeapSize|InitialRAM|NewSize|OldSize|AlwaysPreTouch'
-  [[ ! $chosen =~ $others ]] || return 0
+  if [[ $chosen =~ $others ]] || names_options_file "$chosen"; then
+    return 0
+  fi
   heap=$(server_heap_bytes)
   if ((heap < 2 << 30)); then
-    ((heap < 128 << 20)) || [[ $chosen =~ $sizes ]] || heap_flags+=(-XX:InitialHeapSize=64m)
+    if ((heap >= 128 << 20)) && [[ ! $chosen =~ $sizes ]]; then
+      heap_flags=(-XX:InitialHeapSize=64m)
+      # A busy server must keep what its heap has grown. G1 would otherwise shrink it after each marking, and soon mark again.
+      free_percent_max=80
+    fi
     return 0
   fi
   heap_flags=(-XX:+UseG1GC)
+  free_percent_max=
   [[ $chosen =~ -Xmn|NewSize|NewRatio|MaxGCPause ]] || heap_flags+=(-XX:NewSize=16m -XX:MaxNewSize=128m -XX:MaxGCPauseMillis=20)
   read -r modes 2>/dev/null </sys/kernel/mm/transparent_hugepage/enabled
   [[ $modes != *'[madvise]'* || $chosen =~ LargePages|HugePages|HugeTLBFS ]] || heap_flags+=(-XX:+UseTransparentHugePages)
@@ -208,8 +219,8 @@ find_collector_flags() {
 
 # The JVM reads these files of options before the command line, which would override a choice in them.
 has_early_options_file() {
-  local options_file='[[:space:]]@|-XX:VMOptionsFile=' early=" $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS"
-  [[ $early =~ $options_file || "$early $SERVER_JVMFLAGS $JVMFLAGS $_JAVA_OPTIONS" == *-XX:Flags=* ]]
+  local early="$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS"
+  names_options_file "$early" || [[ "$early $SERVER_JVMFLAGS $JVMFLAGS $_JAVA_OPTIONS" == *-XX:Flags=* ]]
 }
 
 # Sets compiler_flags, which reduce the work of the JIT compiler (decision 0045). An operator's own file or inline command replaces them.

@@ -97,10 +97,18 @@ class ClassArchiveTest {
         stop();
 
         // Java refuses to start with both an archive and an AOT option.
-        Map<String, String> aot = Map.of("ZOO_CLASS_ARCHIVE", "", "SERVER_JVMFLAGS", "-XX:AOTMode=off");
-        assertThat(paddock.zkServer(aot, "start", server.file().toString()).out())
-                .endsWith("STARTED\n");
-        stop();
+        Path options = Files.writeString(server.file().resolveSibling("options"), "-XX:AOTMode=off");
+        for (String flags : new String[] {"-XX:AOTMode=off", "@" + options}) {
+            Map<String, String> aot = Map.of("ZOO_CLASS_ARCHIVE", "", "SERVER_JVMFLAGS", flags);
+            assertThat(paddock.zkServer(aot, "start", server.file().toString()).out())
+                    .endsWith("STARTED\n");
+            stop();
+        }
+        Files.writeString(options, "-Da=b");
+        Map<String, String> harmless = Map.of("ZOO_CLASS_ARCHIVE", "", "SERVER_JVMFLAGS", "@" + options);
+        assertThat(paddock.zkServer(harmless, "print-cmd", server.file().toString())
+                        .out())
+                .contains(FLAG);
 
         rebuildAJar();
         start("");

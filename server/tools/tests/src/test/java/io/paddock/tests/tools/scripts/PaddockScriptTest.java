@@ -145,7 +145,7 @@ class PaddockScriptTest {
                 "zkEnsemble.sh",
                 "paddock status"
             })
-    void noToolInheritsTheJmxPortOfTheServer(String call) throws IOException {
+    void noToolInheritsTheJmxPortOrTheAotCacheOfTheServer(String call) throws IOException {
         String flags = "-Dcom.sun.management.jmxremote.port=7199 -javaagent:/opt/jmx_exporter.jar=7199:a.yml -Da=b";
         String quoted =
                 "'-Dcom.sun.management.config.file=a 7199' -Dcom.sun.management.jmxremote.port=\"7199\" -Dc='d  e'";
@@ -153,7 +153,7 @@ class PaddockScriptTest {
                 "JAVA_HOME",
                 echoingJava(),
                 "JVMFLAGS",
-                flags,
+                flags + " -XX:AOTCacheOutput=server.aot",
                 "CLIENT_JVMFLAGS",
                 flags,
                 "JAVA_TOOL_OPTIONS",
@@ -163,7 +163,9 @@ class PaddockScriptTest {
                 "_JAVA_OPTIONS",
                 flags);
         Outcome outcome = run(environment, call);
-        assertThat(outcome.out() + outcome.err()).contains(" -cp ").doesNotContain("management", "javaagent", "7199'");
+        assertThat(outcome.out() + outcome.err())
+                .contains(" -cp ")
+                .doesNotContain("management", "javaagent", "7199'", "server.aot");
         if (call.equals("zkCli.sh")) {
             assertThat(outcome.out() + outcome.err()).contains(" -Da=b ", " -Dc='d  e'");
         }

@@ -100,6 +100,9 @@ class ScriptEnvironmentTest extends WithOneServer {
     void javaGivesMemoryBackUnlessSomebodyElseHasChosenHowMuch() throws IOException {
         assertThat(paddock.zkServer("print-cmd", server.file().toString()).out())
                 .contains(" -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=80 ");
+        for (String flags : List.of("-Xms500m", "-XX:+UseSerialGC")) {
+            assertThat(commandWith(flags)).as(flags).contains(" -XX:MaxHeapFreeRatio=30 ");
+        }
         for (String variable : List.of("SERVER_JVMFLAGS", "JVMFLAGS", "JAVA_TOOL_OPTIONS")) {
             Outcome command = paddock.zkServer(
                     Map.of(variable, "-XX:MinHeapFreeRatio=40"),
@@ -142,6 +145,17 @@ class ScriptEnvironmentTest extends WithOneServer {
             assertThat(commandWith("-Xmx1g " + flags)).as(flags).doesNotContain("InitialHeapSize");
         }
         assertThat(commandWith("-XX:TrimNativeHeapInterval=0")).doesNotContain("TrimNativeHeapInterval=10000");
+    }
+
+    @Test
+    void anEarlyFileOfOptionsReplacesAllHeapFlags() throws IOException {
+        Path options = Files.writeString(server.file().resolveSibling("my options"), "-Xms200m");
+        Outcome command = paddock.zkServer(
+                Map.of("JDK_JAVA_OPTIONS", "\"@" + options + "\""),
+                "print-cmd",
+                server.file().toString());
+
+        assertThat(command.out()).contains("-Xmx").doesNotContain("InitialHeapSize", "HeapFreeRatio");
     }
 
     private String commandWith(String flags) throws IOException {
