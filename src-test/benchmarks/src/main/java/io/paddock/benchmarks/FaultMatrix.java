@@ -179,7 +179,9 @@ public final class FaultMatrix {
             System.out.println(
                     "To add the missing runs, run the matrix on an idle machine with --results " + plan.results());
         }
-        return table.exitCode();
+        List<String> failures = FaultWaves.failuresIn(logs).read();
+        failures.forEach(System.out::println);
+        return failures.isEmpty() ? table.exitCode() : 1;
     }
 
     /** A run that fails at every attempt leaves no result, and the table reports it as missing. */

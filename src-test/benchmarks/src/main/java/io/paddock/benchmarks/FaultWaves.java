@@ -1,10 +1,12 @@
 package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.FaultMatrix.Plan;
+import io.paddock.benchmarks.faultreport.Failures;
 import io.paddock.benchmarks.faultreport.ResultFile;
 import io.paddock.benchmarks.faultreport.RunResult;
 import io.paddock.benchmarks.faultreport.Scenario.Trait;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -130,8 +132,10 @@ public final class FaultWaves {
     }
 
     private void measure(Run run, Phaser started, Duration delay) {
-        Path ownLogs = logs.resolve(
-                run.id().row() + "-" + run.product() + "-" + run.id().number());
+        // Each attempt has another stagger, so a repeat keeps the earlier logs.
+        Path ownLogs = logs.resolve("stagger-" + plan.stagger().toMillis())
+                .resolve(run.id().row() + "-" + run.product() + "-" + run.id().number());
+        CpuTime phaseStart = CpuTime.now();
         Options options = FaultJvms.options(run.product(), data);
         try (FaultedEnsemble ensemble = new FaultedEnsemble(run.row(), run.product(), options, ownLogs)) {
             starts.acquire();
@@ -142,16 +146,30 @@ public final class FaultWaves {
             }
             started.arriveAndAwaitAdvance();
             Waiting.sleep(delay);
+            phaseStart = CpuTime.now();
             ensemble.prepare();
             awaitQuietMoment();
             RunResult result = new RunResult(run.id(), ensemble.measure());
             results.append(result);
             print(result.toString());
         } catch (IOException | InterruptedException | KeeperException e) {
-            print("FAILED " + run.id() + ": " + e + "; logs in " + ownLogs);
+            onFailure(run, phaseStart.busyPercentSince(), e + "; logs in " + ownLogs);
         } finally {
             started.arriveAndDeregister();
         }
+    }
+
+    private void onFailure(Run run, double cpuPercent, String cause) {
+        print("FAILED " + run.id() + " at a load of " + Math.round(cpuPercent) + " %: " + cause);
+        try {
+            failuresIn(logs).add(run.id(), cpuPercent, cause);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Failures failuresIn(Path logs) {
+        return new Failures(logs.resolve("failures.txt"));
     }
 
     /** On a machine that stays busy the run starts anyway, and its result shows the load. */

@@ -26,6 +26,10 @@ final class Readings {
         }
     }
 
+    double mean(Contender contender, String quantity) {
+        return samples.get(quantity).mean(contender);
+    }
+
     List<Figure> figures(String work) {
         List<Figure> figures = new ArrayList<>();
         samples.forEach((quantity, values) -> figures.add(values.figure(work, quantity)));

@@ -27,6 +27,13 @@ final class Samples {
         return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
+    double mean(Contender contender) {
+        return values.get(contender).stream()
+                .mapToDouble(Double::doubleValue)
+                .average()
+                .orElseThrow();
+    }
+
     void markDisturbedRound(Contender contender) {
         disturbedRounds.merge(contender, 1, Integer::sum);
     }

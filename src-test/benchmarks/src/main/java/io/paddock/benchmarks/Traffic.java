@@ -102,6 +102,9 @@ final class Traffic implements Workload {
                 Rounds.measure(options.servers(), options.rounds(), repeats, OtherProcesses::awaitQuiet, round);
         // Of all rounds together: most have no collection.
         costs.forEach((contender, cost) -> readings.add(contender, "GC pauses, ms/s", cost.pausedMillisPerSecond()));
+        for (Contender contender : options.servers()) {
+            readings.add(contender, "mean operations/s", readings.mean(contender, "operations/s"));
+        }
         return readings.figures(name);
     }
 

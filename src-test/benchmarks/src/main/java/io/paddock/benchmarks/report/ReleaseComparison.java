@@ -27,8 +27,8 @@ public final class ReleaseComparison {
         Rates.read(Path.of(args[0]), "other").forEach((workload, rates) -> {
             Verdict verdict = judge(rates);
             verdicts.add(verdict);
-            System.out.println(
-                    verdict + " " + workload + ": " + Figure.number(rates.ratio()) + " x the release's rate");
+            System.out.println(verdict + " " + workload + ": " + Figure.number(rates.ratio())
+                    + " x the release's rate, and " + Figure.number(rates.meanRatio()) + " x its mean");
         });
         if (verdicts.contains(Verdict.SLOWER)) {
             System.exit(1);
@@ -39,11 +39,14 @@ public final class ReleaseComparison {
         }
     }
 
-    /** The medians alone decide. Among many rounds, the ranges of two builds overlap even if one build is much slower. */
+    /**
+     * The medians and the means decide, because only the means show a stall that most rounds miss. Among many rounds, the ranges of two
+     * builds overlap even if one build is much slower.
+     */
     static Verdict judge(Rates rates) {
         int disturbed =
                 Math.max(rates.paddock().disturbedRounds(), rates.baseline().disturbedRounds());
-        boolean loses = rates.ratio() < RATIO_MIN;
+        boolean loses = Math.min(rates.ratio(), rates.meanRatio()) < RATIO_MIN;
         // One disturbed round hardly moves a median, but it must not be the cause of a failure.
         if (disturbed > (loses ? 0 : 1)) {
             return Verdict.DISTURBED;

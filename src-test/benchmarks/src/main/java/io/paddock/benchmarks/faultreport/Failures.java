@@ -1,0 +1,27 @@
+package io.paddock.benchmarks.faultreport;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The runs in which Paddock has failed although the machine was not overloaded. Each fails the matrix, even if a {@linkplain Repeats repeat}
+ * succeeds. Threads and processes can share the file, because each failure is one append.
+ */
+public record Failures(Path file) {
+
+    /** @param cpuPercent the load of all cores before the failure */
+    public void add(RunResult.Id run, double cpuPercent, String cause) throws IOException {
+        if (!run.product().equals(FaultTable.ZOOKEEPER) && cpuPercent <= RunResult.CPU_PERCENT_MAX) {
+            Files.writeString(file, "FAILED " + run + ": " + cause + "\n", CREATE, APPEND);
+        }
+    }
+
+    public List<String> read() throws IOException {
+        return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    }
+}
