@@ -3,6 +3,8 @@ package io.paddock.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.server.storage.markers.StandaloneFile;
 import io.paddock.server.zab.Establishing;
@@ -103,6 +105,31 @@ class GrowthScenarioTest extends HabitFixture {
         writeAsSoleVoter();
 
         requireHarmless();
+    }
+
+    /** The voter's tree is empty, but its history has a delete that the observer lacks. */
+    @Test
+    void aPromotedObserverDoesNotBringBackWhatItsSoleVoterHasDeleted() {
+        Stage stage = new Stage(1, 1);
+        stage.boot(1, 2);
+        Probe session = stage.session(stage.leaderOf(1, 2));
+        stage.done(session.create("/a"));
+        stage.await("the observer's copy", () -> stage.has(stage.peer(2), "/a"));
+        stage.pass(1_000);
+        stage.peer(2).kill("for its promotion");
+        stage.done(session.send(OpCode.DELETE, new Delete(Path.of("/a"), -1)));
+        stage.peer(1).kill("for the new member list");
+
+        List.of(1L, 2L).forEach(sid -> stage.peer(sid).edit(Members.majority(2, 0)));
+        stage.boot(1, 2);
+
+        assertThat(stage.has(stage.leaderOf(1, 2), "/a")).isFalse();
+    }
+
+    /** The sole voter loses power just after a reconfiguration has given its observer a vote. Its tree is empty. */
+    @Test
+    void aSoleVoterWithAnObserverKeepsItsEpochs() {
+        SeededRun.of(-3974165115578049371L, Profile.POWER, Trace.Told.NOTHING).run();
     }
 
     @Test

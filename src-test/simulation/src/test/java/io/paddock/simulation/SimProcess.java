@@ -931,6 +931,11 @@ final class SimProcess implements PeerWorld {
     }
 
     @Override
+    public void hasLearner() {
+        storage.onLearner();
+    }
+
+    @Override
     public void foreignHistory(long leader, long epoch, long ownEpoch) {
         if (!world.witness().hasOneHistory()) {
             throw new Disowned(storage.disown(leader, "the data belongs to another ensemble. "));

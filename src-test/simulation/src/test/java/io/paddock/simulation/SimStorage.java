@@ -366,6 +366,10 @@ final class SimStorage {
         queueKeeperTask(() -> keeper.onSoleVoter(sharedZxid));
     }
 
+    void onLearner() {
+        queueKeeperTask(keeper::onLearner);
+    }
+
     private void queueKeeperTask(Runnable call) {
         queuesKeeperTasks = true;
         call.run();

@@ -65,6 +65,8 @@ final class RoleMachine {
     /** Whether this server was the only voter at that call. */
     private boolean wasSoleVoter;
 
+    private boolean hasReportedLearner;
+
     /** The revision of the configuration that was last passed to the election. */
     private int revision;
 
@@ -235,6 +237,10 @@ final class RoleMachine {
             } else {
                 world.historyShared();
             }
+        }
+        if (isSoleVoter && !hasReportedLearner && role instanceof Leading leading && leading.hasLearner()) {
+            hasReportedLearner = true;
+            world.hasLearner();
         }
         if (epochOf(role) != servedEpoch) {
             servedEpoch = epochOf(role);

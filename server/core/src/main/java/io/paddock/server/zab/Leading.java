@@ -111,6 +111,11 @@ public final class Leading implements EnsembleRole {
         return new Leading(self, Zxid.epoch(end), end, new Learners(self), nowMs);
     }
 
+    /** Whether another server has identified itself to this leader, and is still connected. */
+    public boolean hasLearner() {
+        return !learners.all().isEmpty() && learners.all().stream().anyMatch(learner -> learner.sid() >= 0);
+    }
+
     /** Sets the receiver of the learners' requests and of finished syncs. */
     public void tell(ClientSide newClients) {
         clients = newClients;

@@ -230,6 +230,11 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
+    public void hasLearner() {
+        storage.onLearner();
+    }
+
+    @Override
     public void persistVoters(RecordedVoters voters) {
         storage.persistVoters(voters);
     }

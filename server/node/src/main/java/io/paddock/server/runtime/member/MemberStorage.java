@@ -125,6 +125,10 @@ final class MemberStorage {
         files.onSoleVoter(sharedZxid);
     }
 
+    void onLearner() {
+        files.onLearner();
+    }
+
     void persistJoin(RecoveryId recovery) {
         files.persistJoin(recovery);
     }

@@ -74,7 +74,8 @@ final class StartTable {
         StandaloneMark unshared = markers.unshared(loaded.lastZxid());
         // A short log may have lost writes, so it does not show what the standalone run has left.
         if (unshared != null && !role.hasOnlyCopy() && !loaded.isShort()) {
-            // Release 2.0.0 marks a member's fork from zxid 0. That run may have deleted the ensemble's znodes.
+            // The history may have deleted znodes that other servers still have: a sole voter's learners, or the
+            // ensemble of a member whose fork release 2.0.0 has marked from zxid 0.
             boolean mayBeFork = markers.hadData() && Zxid.epoch(loaded.lastZxid()) > 0;
             if (unshared.afterZxid() == 0 && loaded.isEmptyTree() && !mayBeFork) {
                 return new StartDecision.DropEmptyHistory();

@@ -227,6 +227,15 @@ public final class HistoryKeeper {
         });
     }
 
+    /** Records that this sole voter's history has reached another server. */
+    public void onLearner() {
+        logThread.accept(log -> {
+            beforeSmallFile.run();
+            markers.onLearner(epochs.stored().current());
+            return log;
+        });
+    }
+
     /**
      * Records for the next start that this server's tree has diverged. Any thread may call this, as the server's last action. Returns the
      * message for the operator.

@@ -36,6 +36,11 @@ final class MemberMarkers {
         }
     }
 
+    /** With a learner, a sole voter is part of an ensemble. No start may then drop its history, whose deletes the learner may lack. */
+    void onLearner(long currentEpoch) {
+        hadDataFile.onCurrentEpoch(currentEpoch);
+    }
+
     /** The transactions after that zxid reach no other voter. An earlier record stays, because no quorum has its transactions either. */
     void onSoleVoter(long sharedZxid, long currentEpoch) throws IOException {
         isSoleVoter = true;
