@@ -99,10 +99,9 @@ class ScriptEnvironmentTest extends WithOneServer {
     @Test
     void javaGivesMemoryBackUnlessSomebodyElseHasChosenHowMuch() throws IOException {
         assertThat(paddock.zkServer("print-cmd", server.file().toString()).out())
-                .contains(" -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=80 ");
-        for (String flags : List.of("-Xms500m", "-XX:+UseSerialGC")) {
-            assertThat(commandWith(flags)).as(flags).contains(" -XX:MaxHeapFreeRatio=30 ");
-        }
+                .contains(" -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=30 ");
+        assertThat(commandWith("-Xms500m")).contains(" -XX:MaxHeapFreeRatio=30 ");
+        assertThat(commandWith("-Xmx1g")).contains(" -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=80 ");
         for (String variable : List.of("SERVER_JVMFLAGS", "JVMFLAGS", "JAVA_TOOL_OPTIONS")) {
             Outcome command = paddock.zkServer(
                     Map.of(variable, "-XX:MinHeapFreeRatio=40"),
