@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record Failures(Path file) {
 
-    /** @param cpuPercent the load of all cores before the failure */
+    /** Records the failure if it counts. {@code cpuPercent} is the load of all cores before it. */
     public void add(RunResult.Id run, double cpuPercent, String cause) throws IOException {
         if (!run.product().equals(FaultTable.ZOOKEEPER) && cpuPercent <= RunResult.CPU_PERCENT_MAX) {
             Files.writeString(file, "FAILED " + run + ": " + cause + "\n", CREATE, APPEND);
