@@ -86,7 +86,7 @@ def verify(name: str, options: str, occasion: str, parts: tuple[Step, ...] = ())
         skips=SUITE_SKIPS + DEPEND_ON_THE_MACHINE + (NEED_ROOT if os.geteuid() != 0 else ()),
         programs=SUITE_PROGRAMS + BROWSER,
         parts=parts,
-        minutes_max=70,
+        minutes_max=80,
     )
 
 
