@@ -6,6 +6,7 @@ import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.io.FileName;
 import io.paddock.server.storage.log.FsyncMark;
 import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.markers.HadDataFile;
 import io.paddock.server.storage.markers.StandaloneFile;
 import io.paddock.server.storage.markers.StandaloneMark;
 import io.paddock.server.storage.recovery.EpochFiles;
@@ -38,6 +39,10 @@ record DataDirectory(SimPeer peer) {
 
     void deleteVersion2() {
         lose(_ -> true);
+    }
+
+    void deleteHadDataFile() {
+        disk().lose(SimStorage.DIRECTORY.resolveSibling(HadDataFile.NAME));
     }
 
     private void lose(Predicate<String> names) {

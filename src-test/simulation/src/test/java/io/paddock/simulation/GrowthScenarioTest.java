@@ -107,23 +107,60 @@ class GrowthScenarioTest extends HabitFixture {
         requireHarmless();
     }
 
-    /** The voter's tree is empty, but its history has a delete that the observer lacks. */
+    /** The voter's tree is empty, but its history has a delete that the observer lacks. Only the observer lists itself. */
     @Test
     void aPromotedObserverDoesNotBringBackWhatItsSoleVoterHasDeleted() {
         Stage stage = new Stage(1, 1);
+        stage.peer(1).edit(Members.majority(1, 0));
+        stopObserverWithZnode(stage);
+
+        deleteZnodeAndPromoteObserver(stage);
+    }
+
+    /** A restore, or a power failure during the observer's first sync, loses the file. */
+    @Test
+    void aSoleVoterThatListsAnObserverWritesItsRecordAgain() {
+        Stage stage = new Stage(1, 1);
+        stopObserverWithZnode(stage);
+        stage.peer(1).kill("for a restore");
+        filesOf(stage.peer(1)).deleteHadDataFile();
+        stage.boot(1);
+
+        deleteZnodeAndPromoteObserver(stage);
+    }
+
+    private static void stopObserverWithZnode(Stage stage) {
         stage.boot(1, 2);
-        Probe session = stage.session(stage.leaderOf(1, 2));
-        stage.done(session.create("/a"));
+        stage.done(stage.session(stage.leaderOf(1, 2)).create("/a"));
         stage.await("the observer's copy", () -> stage.has(stage.peer(2), "/a"));
         stage.pass(1_000);
         stage.peer(2).kill("for its promotion");
-        stage.done(session.send(OpCode.DELETE, new Delete(Path.of("/a"), -1)));
+    }
+
+    private static void deleteZnodeAndPromoteObserver(Stage stage) {
+        stage.done(stage.session(stage.leaderOf(1)).send(OpCode.DELETE, new Delete(Path.of("/a"), -1)));
         stage.peer(1).kill("for the new member list");
 
         List.of(1L, 2L).forEach(sid -> stage.peer(sid).edit(Members.majority(2, 0)));
         stage.boot(1, 2);
 
         assertThat(stage.has(stage.leaderOf(1, 2), "/a")).isFalse();
+    }
+
+    /** No client has connected, so both histories end at zxid 0. Only their epochs show that the servers have run. */
+    @Test
+    void anUnusedSoleVoterAndItsObserverFormAnEnsembleWithANewServer() {
+        Stage stage = new Stage(1, 2);
+        stage.peer(3).wipe();
+        stage.boot(1, 2);
+        stage.leaderOf(1, 2);
+        stage.pass(1_000);
+        List.of(1L, 2L).forEach(sid -> stage.peer(sid).kill("for the new member list"));
+
+        List.of(1L, 2L, 3L).forEach(sid -> stage.peer(sid).edit(Members.majority(3, 0)));
+        stage.boot(1, 2, 3);
+
+        stage.done(stage.session(stage.leaderOf(1, 2, 3)).create("/a"));
     }
 
     /** The sole voter loses power just after a reconfiguration has given its observer a vote. Its tree is empty. */

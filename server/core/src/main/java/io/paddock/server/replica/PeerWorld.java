@@ -41,7 +41,7 @@ public interface PeerWorld extends EnsembleEffects, ElectionEffects {
     /** In place of {@link #historyShared}: this server is the only voter, so no other voter gets the transactions after that zxid. */
     default void votesAlone(long sharedZxid) {}
 
-    /** This sole voter has its first learner, so another server may have a part of its history. Record that before any later transaction. */
+    /** This sole voter has or lists a learner, so another server may have a part of its history. Record that before any later transaction. */
     default void hasLearner() {}
 
     /** It leads or follows as before, in the next epoch. For one line in the log. */

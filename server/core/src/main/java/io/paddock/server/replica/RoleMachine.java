@@ -238,7 +238,7 @@ final class RoleMachine {
                 world.historyShared();
             }
         }
-        if (isSoleVoter && !hasReportedLearner && role instanceof Leading leading && leading.hasLearner()) {
+        if (isSoleVoter && !hasReportedLearner && hasLearner()) {
             hasReportedLearner = true;
             world.hasLearner();
         }
@@ -250,6 +250,12 @@ final class RoleMachine {
         if (updateElectionMembers()) {
             self.guard().onServing(world);
         }
+    }
+
+    /** A listed observer counts before it connects. Its sync does not wait for the record, so each start must renew that. */
+    private boolean hasLearner() {
+        return self.configuration().current().peers().size() > 1
+                || (role instanceof Leading leading && leading.hasLearner());
     }
 
     // The checks of every phase.

@@ -45,7 +45,8 @@ public final class HadDataFile {
         } catch (IOException e) {
             // ZooKeeper runs with a dataDir in which only version-2 is writable.
             LOG.warn(
-                    "Cannot create {}: {}. If version-2 is deleted, this server will take itself for a new one."
+                    "Cannot create {}: {}. This server may take itself for a new one if version-2 is deleted,"
+                            + " or if it is the only voter and gets further voters."
                             + " Let the server's user write to {}, and restart the server",
                     path,
                     e.toString(),

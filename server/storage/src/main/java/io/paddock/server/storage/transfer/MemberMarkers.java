@@ -29,7 +29,7 @@ final class MemberMarkers {
         file.write(mark);
     }
 
-    /** Call when the epoch is on disk. A sole voter's data is no ensemble's, so it does not keep new voters from starting one. */
+    /** Call when the epoch is on disk. Without a learner, a sole voter's data is no ensemble's, and must not keep new voters from starting one. */
     void afterEpoch(long currentEpoch) {
         if (!isSoleVoter) {
             hadDataFile.onCurrentEpoch(currentEpoch);
