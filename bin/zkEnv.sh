@@ -503,19 +503,20 @@ names_options_file() {
   [[ " $1" =~ $file ]]
 }
 
-# may_have_aot_option FLAGS: also looks into the files of options. A quoted path with spaces counts as an unreadable file.
+# may_have_aot_option FLAGS: also looks into the files of options. The answer is yes for a file that it cannot read,
+# such as a quoted path with spaces, and for a file that names another file.
 may_have_aot_option() {
-  local words flag path
+  local words flag path suspect='-XX:AOT|(^|[[:space:]])[+-]?AOT|-XX:(VMOptionsFile|Flags)='
   [[ $1 != *-XX:AOT* ]] || return 0
-  names_options_file "$1" || return 1
+  names_options_file "$1" || [[ $1 == *-XX:Flags=* ]] || return 1
   read -r -d '' -a words <<<"${1//[\"\']/}" || :
   for flag in "${words[@]}"; do
     case $flag in
       @*) path=${flag#@} ;;
-      -XX:VMOptionsFile=*) path=${flag#*=} ;;
+      -XX:VMOptionsFile=* | -XX:Flags=*) path=${flag#*=} ;;
       *) continue ;;
     esac
-    [[ -f $path && -r $path && $(<"$path") != *-XX:AOT* ]] || return 0
+    [[ -f $path && -r $path && ! $(<"$path") =~ $suspect ]] || return 0
   done
   return 1
 }

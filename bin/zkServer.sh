@@ -173,20 +173,20 @@ demand_directories() {
 }
 
 # Sets heap_flags. Low limits on the free heap keep a server small. Java refuses a minimum above the maximum, so an
-# operator's choice replaces both.
+# operator's choice replaces both. A file of options could hold that choice.
 find_heap_flags() {
-  local free_percent_max=30
+  local free_percent_max=30 chosen="$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS"
   heap_flags=()
   find_collector_flags
-  case "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
-    *HeapFreeRatio*) ;;
+  case $chosen in
+    *HeapFreeRatio* | *-XX:Flags=*) ;;
     *)
-      [ -z "$free_percent_max" ] || has_early_options_file ||
+      [ -z "$free_percent_max" ] || names_options_file "$chosen" ||
         heap_flags+=(-XX:MinHeapFreeRatio=15 "-XX:MaxHeapFreeRatio=$free_percent_max")
       ;;
   esac
   # The C library keeps what the JIT compilers have freed. Where Java cannot ask for it, it would print a warning.
-  case "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
+  case $chosen in
     *TrimNativeHeap* | *-Xlog:all*) ;;
     *) has_early_options_file || heap_flags+=(-XX:TrimNativeHeapInterval=10000 -Xlog:trimnative=off) ;;
   esac

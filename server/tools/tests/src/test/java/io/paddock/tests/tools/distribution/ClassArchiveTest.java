@@ -98,7 +98,9 @@ class ClassArchiveTest {
 
         // Java refuses to start with both an archive and an AOT option.
         Path options = Files.writeString(server.file().resolveSibling("options"), "-XX:AOTMode=off");
-        for (String flags : new String[] {"-XX:AOTMode=off", "@" + options}) {
+        Path outer = Files.writeString(options.resolveSibling("outer"), "-XX:VMOptionsFile=" + options);
+        Path settings = Files.writeString(options.resolveSibling("settings"), "AOTMode=off\n");
+        for (String flags : new String[] {"-XX:AOTMode=off", "@" + options, "@" + outer, "-XX:Flags=" + settings}) {
             Map<String, String> aot = Map.of("ZOO_CLASS_ARCHIVE", "", "SERVER_JVMFLAGS", flags);
             assertThat(paddock.zkServer(aot, "start", server.file().toString()).out())
                     .endsWith("STARTED\n");

@@ -102,6 +102,7 @@ class ScriptEnvironmentTest extends WithOneServer {
                 .contains(" -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=30 ");
         assertThat(commandWith("-Xms500m")).contains(" -XX:MaxHeapFreeRatio=30 ");
         assertThat(commandWith("-Xmx1g")).contains(" -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=80 ");
+        assertThat(commandWith("-Xmx1g @options")).doesNotContain("HeapFreeRatio");
         for (String variable : List.of("SERVER_JVMFLAGS", "JVMFLAGS", "JAVA_TOOL_OPTIONS")) {
             Outcome command = paddock.zkServer(
                     Map.of(variable, "-XX:MinHeapFreeRatio=40"),
