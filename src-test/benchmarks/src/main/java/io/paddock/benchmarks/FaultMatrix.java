@@ -1,5 +1,6 @@
 package io.paddock.benchmarks;
 
+import io.paddock.benchmarks.faultreport.Failures;
 import io.paddock.benchmarks.faultreport.FaultTable;
 import io.paddock.benchmarks.faultreport.Repeats;
 import io.paddock.benchmarks.faultreport.ResultFile;
@@ -36,7 +37,8 @@ public final class FaultMatrix {
               --stagger-ms N   time between the ensembles of a wave; raise it to lower the CPU load (3000)
               --list           print the rows
 
-            Exit code 1: Paddock has a material loss that no guarantee explains. Exit code 2: a run is missing.""";
+            Exit code 1: Paddock has a material loss that no guarantee explains, or a run of Paddock has failed without an overload.
+            Exit code 2: a run is missing.""";
 
     /** The command with which the entry point runs {@link FaultWaves}. */
     public static final String WAVES_COMMAND = "fault-waves";
@@ -179,7 +181,7 @@ public final class FaultMatrix {
             System.out.println(
                     "To add the missing runs, run the matrix on an idle machine with --results " + plan.results());
         }
-        List<String> failures = FaultWaves.failuresIn(logs).read();
+        List<String> failures = Failures.beside(plan.results()).read();
         failures.forEach(System.out::println);
         return failures.isEmpty() ? table.exitCode() : 1;
     }

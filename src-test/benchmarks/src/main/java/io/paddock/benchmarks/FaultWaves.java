@@ -153,23 +153,25 @@ public final class FaultWaves {
             results.append(result);
             print(result.toString());
         } catch (IOException | InterruptedException | KeeperException e) {
-            onFailure(run, phaseStart.busyPercentSince(), e + "; logs in " + ownLogs);
+            onFailure(run, phaseStart.busyPercentSince(), e, ownLogs);
         } finally {
             started.arriveAndDeregister();
         }
     }
 
-    private void onFailure(Run run, double cpuPercent, String cause) {
+    private void onFailure(Run run, double cpuPercent, Exception failure, Path ownLogs) {
+        String cause = failure + "; logs in " + ownLogs;
         print("FAILED " + run.id() + " at a load of " + Math.round(cpuPercent) + " %: " + cause);
         try {
-            failuresIn(logs).add(run.id(), cpuPercent, cause);
+            Failures failures = Failures.beside(plan.results());
+            if (failure instanceof FaultedEnsemble.ServerExit) {
+                failures.addAtAnyLoad(run.id(), cause);
+            } else {
+                failures.add(run.id(), cpuPercent, cause);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    static Failures failuresIn(Path logs) {
-        return new Failures(logs.resolve("failures.txt"));
     }
 
     /** On a machine that stays busy the run starts anyway, and its result shows the load. */

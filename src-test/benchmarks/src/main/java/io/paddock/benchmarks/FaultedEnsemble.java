@@ -21,6 +21,15 @@ import org.apache.zookeeper.ZooDefs.Ids;
  */
 final class FaultedEnsemble implements AutoCloseable {
 
+    /** A server has ended before any fault. */
+    static final class ServerExit extends IOException {
+        private static final long serialVersionUID = 1;
+
+        ServerExit(long sid) {
+            super("Server " + sid + " has exited at its start");
+        }
+    }
+
     private static final Duration SETUP_LIMIT = Duration.ofMinutes(1);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration ROW_LIMIT = Duration.ofSeconds(45);
@@ -77,7 +86,7 @@ final class FaultedEnsemble implements AutoCloseable {
                     SETUP_LIMIT,
                     () -> !server.isAlive() || status(server).contains("Mode: "));
             if (!server.isAlive()) {
-                throw new IOException("Server " + server.sid() + " has exited at its start");
+                throw new ServerExit(server.sid());
             }
         }
         for (BenchedServer server : ensemble.members()) {

@@ -19,4 +19,12 @@ class FailuresTest {
         failures.add(new RunResult.Id("plain", "Paddock", 2), 75, "starved writers");
         assertThat(failures.read()).singleElement().asString().contains("plain", "starved writers");
     }
+
+    @Test
+    void aLaterCallWithTheSameResultsSeesTheFailure(@TempDir Path directory) throws IOException {
+        Failures.beside(directory.resolve("a.tsv")).addAtAnyLoad(new RunResult.Id("plain", "Paddock", 1), "exited");
+
+        assertThat(Failures.beside(directory.resolve("a.tsv")).read()).hasSize(1);
+        assertThat(Failures.beside(directory.resolve("b.tsv")).read()).isEmpty();
+    }
 }
