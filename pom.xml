@@ -53,7 +53,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The date of the release, which all files in jars and packages get. A fixed date makes the build reproducible. -->
-    <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-10T00:00:00Z</project.build.outputTimestamp>
     <module.descriptor>${project.basedir}/src/main/module/module-info.java</module.descriptor>
 
     <!-- The slow tests have these tags. The profiles of the same names run them, and so does "named-tests". -->

@@ -19,7 +19,7 @@
   </licenses>
 
   <properties>
-    <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-10T00:00:00Z</project.build.outputTimestamp>
   </properties>
 
   <dependencyManagement>
