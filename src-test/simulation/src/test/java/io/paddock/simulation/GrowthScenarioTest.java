@@ -86,6 +86,42 @@ class GrowthScenarioTest extends HabitFixture {
         assertNoneServes();
     }
 
+    /** The run gives the server an epoch, but no transaction. It must still count as a voter that has lost its data. */
+    @Test
+    void anEmptiedVoterDoesNotVoteAfterAnUnusedRunAsSoleVoter() {
+        formEnsemble();
+        kill(third);
+        operator.pass(5_000);
+        write(second);
+        kill(first, second);
+        emptyAndRunAsSoleVoter(first);
+
+        start(first, third);
+        assertNoneServes();
+        requireSafe();
+    }
+
+    @Test
+    void anEmptiedVoterRejoinsAfterAnUnusedRunAsSoleVoter() {
+        formEnsemble();
+        write(second);
+        kill(first);
+        snapshot(second);
+        snapshot(third);
+        kill(second, third);
+        startAndServe(second, third);
+        emptyAndRunAsSoleVoter(first);
+
+        requireHarmless();
+    }
+
+    private void emptyAndRunAsSoleVoter(SimPeer server) {
+        filesOf(server).deleteVersion2();
+        operator.startAsSoleVoter(server);
+        operator.await(server::serves);
+        kill(server);
+    }
+
     @Test
     void serversThatWereEachTriedStandaloneFormAnEnsemble() {
         for (SimPeer server : operator.servers()) {
@@ -145,22 +181,6 @@ class GrowthScenarioTest extends HabitFixture {
         stage.boot(1, 2);
 
         assertThat(stage.has(stage.leaderOf(1, 2), "/a")).isFalse();
-    }
-
-    /** No client has connected, so both histories end at zxid 0. Only their epochs show that the servers have run. */
-    @Test
-    void anUnusedSoleVoterAndItsObserverFormAnEnsembleWithANewServer() {
-        Stage stage = new Stage(1, 2);
-        stage.peer(3).wipe();
-        stage.boot(1, 2);
-        stage.leaderOf(1, 2);
-        stage.pass(1_000);
-        List.of(1L, 2L).forEach(sid -> stage.peer(sid).kill("for the new member list"));
-
-        List.of(1L, 2L, 3L).forEach(sid -> stage.peer(sid).edit(Members.majority(3, 0)));
-        stage.boot(1, 2, 3);
-
-        stage.done(stage.session(stage.leaderOf(1, 2, 3)).create("/a"));
     }
 
     /** The sole voter loses power just after a reconfiguration has given its observer a vote. Its tree is empty. */

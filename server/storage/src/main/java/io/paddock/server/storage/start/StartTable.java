@@ -74,10 +74,11 @@ final class StartTable {
         StandaloneMark unshared = markers.unshared(loaded.lastZxid());
         // A short log may have lost writes, so it does not show what the standalone run has left.
         if (unshared != null && !role.hasOnlyCopy() && !loaded.isShort()) {
-            // Other servers may have this history's epochs, or znodes that it has deleted: a sole voter's learners, or
-            // the ensemble of a member whose fork release 2.0.0 has marked from zxid 0.
-            boolean mayBeKnown = markers.hadData() && unshared.epoch() > 0;
-            if (unshared.afterZxid() == 0 && loaded.isEmptyTree() && !mayBeKnown) {
+            // The history may have deleted znodes that other servers still have: a sole voter's learners, or the
+            // ensemble of a member whose fork release 2.0.0 has marked from zxid 0.
+            // A history without any transaction must go. Its epoch would let an emptied voter count toward a quorum.
+            boolean mayBeFork = markers.hadData() && Zxid.epoch(loaded.lastZxid()) > 0;
+            if (unshared.afterZxid() == 0 && loaded.isEmptyTree() && !mayBeFork) {
                 return new StartDecision.DropEmptyHistory();
             } else if (unshared.isForkInOneEpoch() && loaded.log().lastWrite().zxid() <= unshared.afterZxid()) {
                 // Without epoch files, this is no member's history, and perhaps no other server has it.
