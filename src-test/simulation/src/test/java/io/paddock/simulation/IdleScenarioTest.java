@@ -40,6 +40,15 @@ class IdleScenarioTest {
         assertThat(follower.process().steps() - followerSteps).isBetween(HEARTBEATS - 1L, 3L * HEARTBEATS);
     }
 
+    /** A tick admits a restored learner after it has announced the capacity, so the next tick has work. */
+    @Test
+    void aLeaderStaysAwakeUntilEveryLearnerHasItsCapacity() {
+        SeededRun.of(-7099360273573970244L, Profile.LOST_DISKS, Trace.Told.NOTHING)
+                .run();
+        SeededRun.of(-7099360273573967808L, Profile.LOST_DISKS, Trace.Told.NOTHING)
+                .run();
+    }
+
     /** A follower that took its sleep for a part of the fsync would expect a slow election, and wait for the hung leader. */
     @Test
     void aHungLeaderIsReplacedInTimeAfterWritesThatEachEndedASleep() {

@@ -393,6 +393,7 @@ public final class Leading implements EnsembleRole {
         boolean hasWork = !accepts()
                 || !broadcast.isIdle()
                 || capacity.isWaiting()
+                || learners.awaitAnnouncement(capacity.get())
                 || learners.capacity().wouldRestrictAsLeader(self.sid())
                 || self.oracle().exists();
         boolean pingsOften = nowMs < frequentPingsUntilMs

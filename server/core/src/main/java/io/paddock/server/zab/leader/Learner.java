@@ -192,9 +192,13 @@ public final class Learner {
 
     /** Returns true if the learner is to be sent that capacity now. */
     boolean tryAnnounce(Capacity capacity) {
-        boolean isNews = ours && phase == Phase.SERVING && !capacity.equals(announced);
+        boolean isNews = awaitsAnnouncement(capacity);
         announced = isNews ? capacity : announced;
         return isNews;
+    }
+
+    boolean awaitsAnnouncement(Capacity capacity) {
+        return ours && phase == Phase.SERVING && !capacity.equals(announced);
     }
 
     void pinged() {

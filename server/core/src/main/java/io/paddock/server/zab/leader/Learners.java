@@ -80,6 +80,11 @@ public final class Learners {
         }
     }
 
+    /** Whether {@link #announceCapacity} would send anything. A learner can begin to serve after a tick's announcement. */
+    public boolean awaitAnnouncement(Capacity ofEnsemble) {
+        return byLink.values().stream().anyMatch(learner -> learner.awaitsAnnouncement(ofEnsemble));
+    }
+
     /** Sets what LEADERINFO says. It may be null. */
     public void announce(Leadership ofLeader) {
         leadership = ofLeader;
